@@ -26,7 +26,7 @@ POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"
     ("  - say: a\n    do:\n    - expect: !last.ok", 0, "put it in double quotes"),
     ("  - say: a\n    do: [{expect: a[0] == 1}]", 0, "put it in double quotes"),
     ("  - say: a\n    \u00a0\u00a0notes: n", 8, "non-breaking"),
-    ("  - scene: job\n    notes: [a]", 8, "one entry for each caption"),
+    ("  - scene: job\n    notes: [a]", 8, "one entry for each of the step's captions"),
     ("  - say: a\n  - {say: b, detour: d}", 8, "add 'start' to this step"),
     ("  - {scene: job, detour: d}", 6, "only of detours"),
     ("  - say: a\n  - {say: b, detour: d, start: {}}\n  - say: c\n"

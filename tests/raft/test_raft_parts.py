@@ -235,10 +235,10 @@ def test_each_violation_is_told_with_its_facts() -> None:
         "a, the leader in term 1, truncated its log at 3",
         "a, the leader in term 1, truncated its log at 1",
         "a and c were both elected in term 1",
-        "the logs disagree at index 1: on b, 'y' of term 1 follows an entry from term 0, but on another member, "
-        "'x' (same term) follows one from term 0",
-        "the logs disagree at index 3: on b, 'x' of term 2 follows an entry from term 2, but on another member, "
-        "'x' (same term) follows one from term 1",
+        "the logs disagree at index 1: 'y' of term 1 on b follows an entry from term 0. Another member has "
+        "'x' with the same index and term, but it follows an entry from term 0",
+        "the logs disagree at index 3: 'x' of term 2 on b follows an entry from term 2. Another member has "
+        "'x' with the same index and term, but it follows an entry from term 1",
         "'x' of term 1 was committed at index 3 by term 1, but the leader in term 2 (b) has 'x' of term 2 there",
         "'x' of term 1 was committed at index 3 by term 1, but is missing on d, the leader in term 3",
         "e applied 'x' of term 0 at index 3, but 'x' of term 1 had already been applied at that index",

@@ -252,7 +252,7 @@ def test_a_cause_that_is_no_longer_kept_is_admitted(lab: Lab, monkeypatch: pytes
     event, cause = lab.history.event(lab.apply(manifests.config_map("any"))), None
     for kind in ("cordoned", "uncordoned", "cordoned"):
         cause = log.add(steps.StoryStep(kind, "host:worker-1", "somebody", kind), event, cause)
-    tells(lab.why("host:worker-1"), "no longer has a record of what led to this", "cordoned")
+    tells(lab.why("host:worker-1"), "no longer has a record of the earlier causes", "cordoned")
 
 
 @pytest.mark.long

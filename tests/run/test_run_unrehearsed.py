@@ -185,7 +185,7 @@ def test_a_cut_in_one_direction_is_told_as_such(cluster):
     node = cluster.node_of("cart")
     other = next(each.node for each in cluster.records("pod") if each.name.startswith("api-") and each.node != node)
     cluster.fault("cut-link", 3, a=node, b=other, one_way=True)
-    assert f"the link {node} → {other} is cut in that direction" in cluster.closing_line()
+    assert f"the link {node} → {other} is cut one way" in cluster.closing_line()
 
 
 def test_separate_circles_are_named_separately(cluster):

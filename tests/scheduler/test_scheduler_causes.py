@@ -303,7 +303,7 @@ def test_the_table_shows_a_refused_pod_with_its_cause() -> None:
     cluster = read_cluster([node("a"), a_quota({"pods": "1"}), a_deployment(2)])
     text = "\n".join(paragraphs(cluster, list(decide_pending(cluster, ExplainOptions(profiles_of(None))))))
     assert "CAUSES" in text and "   - The Pod cannot be created" in text
-    assert "it would exceed the ResourceQuota q" in " ".join(text.split())
+    assert "It would exceed the ResourceQuota q" in " ".join(text.split())
     assert "1 scheduled, 0 pending, 1 rejected" in text
 
 

@@ -155,7 +155,7 @@ def test_equal_totals_are_reported_and_the_first_node_is_selected() -> None:
     decision = explain([node("a"), node("b")], a_pod())
     assert (decision.selected, decision.tied) == ("a", ("a", "b"))
     why = decision.document()["why"]
-    assert "ties with b for" in why and why.endswith("; the scheduler picks one of them at random.")
+    assert "ties with b for" in why and why.endswith(". The scheduler picks one of the tied nodes at random.")
 
 
 def test_a_refusal_in_pre_filter_is_listed_for_every_node() -> None:

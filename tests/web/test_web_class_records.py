@@ -121,7 +121,7 @@ def test_results_stay_when_the_exams_file_is_changed(room, tmp_path):
     assert later.roster == ["Hana"]
     assert [len(each.ask("exercises")["exams"]) for each in (student, other)] == [3, 2]
     assert hand_in(room, student, "Hana")["exam"] == "Midterm" and "not open" in later.begin_exam(other, room.exam).text
-    assert "open its file" in later.presenter.do("class/exam", exam=room.exam, is_open=True).text
+    assert "open the exam's lesson file" in later.presenter.do("class/exam", exam=room.exam, is_open=True).text
 
 
 @pytest.mark.parametrize("has_copy", [True, False], ids=["this-release", "94ab0748"])

@@ -36,7 +36,7 @@ def unchecked_in(application: OwnApplication, placements: Sequence[TriedPlacemen
                 add(key.replace("/", "/Service/"), service.problem, key.replace("/", "/Service/"))
         for outcome in (each for each in tried.outcomes if each.stopped):
             add(outcome.failure.id, localized(
-                "the check could not finish the simulation in which {when}: {problem}",
+                "the check could not finish simulating what happens when {when}: {problem}",
                 "{when} 도중 검사를 계속할 수 없었습니다: {problem}",
                 when=failure_text(outcome.failure), problem=outcome.stopped,
             ), "")
@@ -81,9 +81,9 @@ def assumptions_of(
         )
     yield from _about_programs(application, layout)
     yield localized(
-        "No autoscaler is running, and dead nodes are not replaced. If your cloud provider replaces dead nodes, an "
-        "outage of 6 minutes here lasts only about 2 minutes there. Most outages that need manual repair here would "
-        "also end on their own.",
+        "No autoscaler is running, and dead nodes are not replaced. If your cloud provider replaces dead nodes, a "
+        "simulated outage of 6 minutes lasts only about 2 minutes in your cluster. Node replacement would also end "
+        "most outages that need manual repair in the simulation.",
         "오토스케일러는 실행되지 않고 죽은 노드도 교체되지 않습니다. 노드를 교체해 주는 클라우드에서는 6분이 약 "
         "2분으로 줄고, 복구할 때까지 이어지는 중단도 대부분 끝납니다.",
     )
@@ -128,7 +128,7 @@ def _about_programs(application: OwnApplication, layout: ClusterLayout) -> Itera
     if unknown:
         yield localized(
             "Stand-ins replace the programs in {names}. A stand-in stops immediately and takes about a second to "
-            "start. It takes longer if its probes have a delay (see the startup setting).",
+            "start. Starting takes longer if the container's probes have a delay (see the startup setting).",
             "{names}의 프로그램은 대체 프로그램으로 바꿨습니다. 프로브가 더 기다리지 않으면 약 1초 만에 "
             "시작하고(startup), 종료 요청을 받으면 바로 멈춥니다.",
             names=few([*dict.fromkeys(map(short_name, unknown))]),
@@ -162,7 +162,8 @@ def _about_workloads(application: OwnApplication, layout: ClusterLayout) -> Iter
         )
     if any(each.document["kind"] in ("Job", "CronJob") for each in application.given.values()):
         yield localized(
-            "Jobs are not checked. CronJobs do not run, and neither do Jobs exported from a cluster.",
+            "Jobs are not checked. The simulation does not run CronJobs, or any Jobs that were exported from a "
+            "cluster.",
             "CronJob과 덤프의 Job은 실행하지 않으며, Job은 검사하지 않습니다.",
         )
     if any(each.document["kind"] in ("Ingress", "HTTPRoute") for each in application.given.values()):

@@ -33,8 +33,8 @@ def first_placement(application: OwnApplication, *, shortcuts: bool = True) -> S
         return settled
     application.use_stand_ins([name for images in failing.values() for name in images])
     application.assumptions.append(localized(
-        "These workloads failed to start when given placeholder Secrets or ConfigMaps, so they run stand-in programs "
-        "instead: {names}.",
+        "These workloads run stand-in programs, because their own programs could not start with placeholder Secrets "
+        "or ConfigMaps: {names}.",
         "다음 워크로드는 Secret이나 ConfigMap의 임시 값으로는 시작되지 않아 대체 프로그램을 썼습니다: {names}",
         names=few([*failing]),
     ))

@@ -51,8 +51,8 @@ SENTENCES: Mapping[str, tuple[str, str]] = {
         "임기 {term}의 리더 {member} 멤버가 {index}번 엔트리를 덮어썼습니다",
     ),
     "logs-part": (
-        "the logs disagree at index {index}: on {member}, {entry} follows an entry from term {before}, but on another "
-        "member, {known!r} (same term) follows one from term {known_before}",
+        "the logs disagree at index {index}: {entry} on {member} follows an entry from term {before}. Another member "
+        "has {known!r} with the same index and term, but it follows an entry from term {known_before}",
         "{member} 멤버의 {index}번은 임기 {before} 다음의 {entry}인데, 다른 멤버의 같은 임기 {index}번은 임기 "
         "{known_before} 다음의 {known!r}입니다",
     ),

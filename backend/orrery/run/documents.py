@@ -72,7 +72,7 @@ class RunDocument(Model):
             )) from None
         for file in missing(config.scheduler_plugins):
             raise RunError(localized(
-                "this run uses a scheduler plugin from {file} (sha256 {sha}…), which is not included in the run file: "
+                "this run uses a scheduler plugin from {file} (sha256 {sha}…). Run files do not include plugins, so "
                 "start orrery with --scheduler-plugin and the plugin's path",
                 "이 실행에는 {file}의 스케줄러 플러그인이 필요합니다(sha256 {sha}…). orrery를 --scheduler-plugin에 그 "
                 "파일을 주고 시작하세요.",
@@ -121,7 +121,7 @@ def difference(document: RunDocument, digest: str) -> str:
             version=document.version,
         )
     return localized(
-        "replaying this run no longer produces the saved digest: its file may have been changed",
+        "replaying this run no longer produces the saved digest: the run file may have been changed",
         "저장했을 때와 다이제스트가 다릅니다. 파일이 바뀌었을 수 있습니다.",
     )
 

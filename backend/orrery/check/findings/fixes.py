@@ -65,9 +65,11 @@ class FixSearch:
                 "기능을 쓰거나 중단을 감수하세요.",
             )
         advice = {
-            "bare-pod": localized("A Deployment would replace the Pod.", "Deployment를 쓰면 Pod가 다시 만들어집니다."),
+            "bare-pod": localized(
+                "Use a Deployment, which replaces a lost Pod.", "Deployment를 쓰면 Pod가 다시 만들어집니다.",
+            ),
             "named-pod": localized(
-                "Clients that can use any Pod should connect to the Service.",
+                "Clients should connect to the Service unless they need a particular Pod.",
                 "어느 Pod든 쓸 수 있는 클라이언트라면 Service 이름을 지정하세요.",
             ),
             "pinned": localized(

@@ -212,8 +212,8 @@ def _no_prestop(it: Wording) -> Said:
 
 def _probe_follows(it: Wording) -> Said:
     return localized(
-        "Enough Pods survive the failure, but they become unready because the probes of {name} depend on other Pods "
-        "or on DNS.",
+        "Enough Pods survive the failure, but they become unready. The probes of {name} depend on other Pods or on "
+        "DNS.",
         "장애 뒤에도 Pod는 충분히 남지만 준비 상태가 해제됩니다. {name}의 프로브가 다른 Pod나 DNS에 의존합니다.",
         name=it.name,
     ), f"{_POD}.containers"
@@ -268,8 +268,8 @@ def _no_place(it: Wording) -> Said:
 def _no_recovery(it: Wording) -> Said:
     if it.worst.stuck is not None and it.worst.stuck.obstacle == "not-replaced":
         return localized(
-            "When a node dies, its {name} Pods are never replaced. Either the Pods tolerate the node's taints "
-            "indefinitely, or evictions have stopped because too many nodes are down.",
+            "When a node dies, the {name} Pods on that node are never replaced. Either the Pods tolerate the node's "
+            "taints indefinitely, or evictions have stopped because too many nodes are down.",
             "죽은 노드에 있는 {name}의 Pod가 교체되지 않습니다. 시간 제한 없는 톨러레이션이 있거나, 중단된 노드가 너무 "
             "많아 축출이 멈췄습니다.", name=it.name,
         ), f"{_POD}.tolerations"

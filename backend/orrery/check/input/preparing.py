@@ -262,8 +262,8 @@ def _note_placeholders(application: OwnApplication, added: Sequence[Object]) -> 
         f"{obj['kind']} {name_of(obj)}" for obj in added if obj["kind"] in ("ConfigMap", "Secret", "PriorityClass")
     ]:
         application.assumptions.append(localized(
-            "The input lacks {names}. The check uses placeholders instead, so it cannot detect which Services the "
-            "real objects refer to.",
+            "The input lacks {names}. The check uses placeholders instead, so it misses any references to Services in "
+            "the real objects.",
             "입력에 없는 {names}에는 임시 값을 썼습니다. 이들에만 적힌 Service는 의존 대상으로 알 수 없습니다.",
             names=few(names),
         ))

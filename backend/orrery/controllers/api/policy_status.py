@@ -18,7 +18,7 @@ class PolicyStatusController(Controller):
 
     name = "validatingadmissionpolicy-status"
     compares = localized(
-        "a policy's expressions vs. the schemas of the resources it matches", "정책의 표현식과 대상 리소스의 스키마",
+        "a policy's expressions vs. the schemas of the matching resources", "정책의 표현식과 대상 리소스의 스키마",
     )
 
     def start(self) -> None:

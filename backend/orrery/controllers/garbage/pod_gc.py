@@ -41,7 +41,7 @@ class PodGarbageCollector(Controller):
 
     name = "pod-garbage-collector"
     compares = localized(
-        "Pods' assigned nodes vs. existing Nodes; the number of terminated Pods vs. the limit",
+        "Pods' assigned nodes vs. existing Nodes, and the number of terminated Pods vs. the limit",
         "Pod와 그 노드, 끝난 Pod 수와 그 한도"
     )
     account = "pod-garbage-collector"

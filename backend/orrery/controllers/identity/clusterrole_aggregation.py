@@ -17,7 +17,7 @@ class ClusterRoleAggregationController(Controller):
 
     name = "clusterrole-aggregation"
     compares = localized(
-        "an aggregated ClusterRole's rules vs. the rules of the roles it selects",
+        "an aggregated ClusterRole's rules vs. the rules of the selected roles",
         "ClusterRole의 규칙과 그것이 선택한 롤들의 규칙",
     )
 

@@ -38,7 +38,7 @@ class DaemonSetController(Controller):
 
     name = "daemonset"
     compares = localized(
-        "the nodes that should run a DaemonSet's Pod vs. the nodes that do",
+        "the nodes that need a DaemonSet's Pod vs. the nodes that have one",
         "DaemonSet에 맞는 노드와 그 Pod가 실행 중인 노드",
     )
     workers = 2

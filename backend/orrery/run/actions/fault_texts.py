@@ -288,7 +288,8 @@ DISKS = {
             "A bit flipped on {subject}'s disk.", "{subject}의 디스크에서 비트 하나가 뒤집혔습니다.",
         ),
         watch=localized(
-            "Expected: a damaged log is rejected at the next start. Damaged keys are found by comparing checksums.",
+            "Expected: etcd rejects a damaged log the next time it starts. It detects damaged keys by comparing "
+            "checksums.",
             "예상 결과: 손상된 로그는 다음 시작 때 거부되고, 손상된 키는 체크섬을 비교해서 찾습니다.",
         ),
     ),
@@ -324,7 +325,7 @@ NETWORK = {
                 "예상 결과: 과반이 통신할 수 있는 쪽에서는 Raft가 계속됩니다.",
             ),
             "one-way": localized(
-                "Expected: one side receives but cannot send, so only one side sees timeouts.",
+                "Expected: messages get through in one direction, so only one side sees timeouts.",
                 "예상 결과: 한쪽은 받을 수는 있지만 보내지 못합니다. 그래서 한쪽에서만 타임아웃이 납니다.",
             ),
         },

@@ -49,8 +49,8 @@ FACTS: dict[CauseKind, Forms] = {
         localized("the link {subject} was cut", "{subject} 링크 끊김"),
     ),
     "one-way": (
-        localized("the link {detail} is cut in that direction", "{detail} 방향의 링크 끊김"),
-        localized("the link {detail} was cut in that direction", "{detail} 방향의 링크 끊김"),
+        localized("the link {detail} is cut one way", "{detail} 방향의 링크 끊김"),
+        localized("the link {detail} was cut one way", "{detail} 방향의 링크 끊김"),
     ),
     "link-lossy": (
         localized("packets are being lost between {subject}", "{subject} 링크의 패킷 손실"),

@@ -22,7 +22,7 @@ _REASONS: tuple[tuple[re.Pattern[str], Callable[..., LocalizedText]], ...] = tup
         (
             r"a lease may count on me from before I started",
             lambda: localized(
-                "it has just restarted, and a leader's lease may still depend on it",
+                "it has just restarted, and may have confirmed a leader's lease before the restart",
                 "재시작 전에 리더의 리스에 응답했을 수 있음",
             ),
         ),

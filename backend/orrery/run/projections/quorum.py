@@ -149,8 +149,8 @@ def _verdict(
         )
     if together >= needed:
         return localized(
-            "There is no leader, and none can be elected. Although {together} members can reach one another, no "
-            "member's log is recent enough to win {needed} votes.",
+            "There is no leader, and none can be elected. Although {together} members can reach one another, none has "
+            "a log that is recent enough to win {needed} votes.",
             "리더가 없고 새로 선출할 수도 없습니다. 멤버 {together}개가 서로 연결되지만, {needed}표를 얻을 만큼 로그가 "
             "최신인 멤버가 없습니다.",
             together=together, needed=needed,

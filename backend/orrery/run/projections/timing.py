@@ -16,8 +16,8 @@ WARNINGS: Mapping[str, Callable[[dict[str, str]], str]] = {
         **facts,
     ),
     "election-below-5-heartbeats": lambda facts: localized(
-        "The election timeout ({election}) is less than five heartbeat intervals ({heartbeat}), so a few lost "
-        "messages cause an election. Real etcd refuses to start with these settings.",
+        "The election timeout ({election}) is less than five times the heartbeat interval ({heartbeat}), so a few "
+        "lost messages cause an election. Real etcd refuses to start with these settings.",
         "선거 타임아웃({election})이 하트비트 간격({heartbeat})의 5배보다 짧습니다. 메시지가 몇 개만 유실되어도 선거가 "
         "시작됩니다. 실제 etcd는 이 설정으로 시작되지 않습니다.",
         **facts,
@@ -29,8 +29,8 @@ WARNINGS: Mapping[str, Callable[[dict[str, str]], str]] = {
         **facts,
     ),
     "election-below-10-round-trips": lambda facts: localized(
-        "The election timeout ({election}) is less than ten round trips ({round_trip}), so followers may replace a "
-        "healthy leader before its next heartbeat arrives.",
+        "The election timeout ({election}) is less than ten times the round-trip time ({round_trip}). Followers may "
+        "replace a healthy leader before its next heartbeat arrives.",
         "선거 타임아웃({election})이 왕복 시간({round_trip})의 10배보다 짧습니다. 정상인 리더도 다음 하트비트가 "
         "도착하기 전에 교체될 수 있습니다.",
         **facts,

@@ -48,7 +48,7 @@ class RunAtInstant:
         steps = [step for step in steps if not step.minor or step.kind == "tainted"] or steps
         first = min(causes.values(), key=lambda step: step.number, default=None)
         if first is not None and first.cause:
-            text = localized("no longer has a record of what led to this", "그 전의 원인은 기록에서 지워졌습니다")
+            text = localized("no longer has a record of the earlier causes", "그 전의 원인은 기록에서 지워졌습니다")
             steps.insert(
                 0,
                 StoryStep("lost", "", names.CLUSTER, text, "unknown", began_ns=first.began_ns, time_ns=first.began_ns),

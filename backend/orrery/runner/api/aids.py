@@ -7,11 +7,11 @@ from orrery.runner.refusals import NO_HELP_IN_EXAM, Refusal
 
 _NOT_TAKEN: dict[Aid, str] = {
     "why": localized(
-        "opening “Why?” or a story counts as a hint in this exercise: unlock this aid in the exercise panel first",
+        "opening “Why?” or a story counts as a hint in this exercise: unlock “Why?” in the exercise panel first",
         "이 실습에서는 '왜?'와 스토리가 힌트로 계산됩니다. 먼저 실습 패널에서 이 도움을 받으세요.",
     ),
     "pictures": localized(
-        "pictures count as a hint in this exercise: unlock this aid in the exercise panel first",
+        "opening the pictures counts as a hint in this exercise: unlock them in the exercise panel first",
         "이 실습에서는 그림이 힌트로 계산됩니다. 먼저 실습 패널에서 이 도움을 받으세요.",
     ),
 }

@@ -153,7 +153,7 @@ def exceeded(pod: PodInfo, quota: str, over: Mapping[str, tuple[str, str, str]])
     part, _, resource = first.partition(".") if first.startswith(("requests.", "limits.")) else ("requests", "", first)
     shortage = QuotaShortage(quota, tuple((name, each[0]) for name, each in over.items()))
     return Diagnosis("quota", localized(
-        "The Pod cannot be created, even if the nodes have room: it would exceed the ResourceQuota {quota} for "
+        "The Pod cannot be created, even if the nodes have room. It would exceed the ResourceQuota {quota} for "
         "{names} ({used} of {hard} used). A workload reports this as FailedCreate.",
         "노드에 여유가 있어도 ResourceQuota {quota}의 {names}에 여유가 없으면({hard} 중 {used} 사용) Pod가 생성되지 "
         "않습니다. 워크로드에는 FailedCreate로 표시됩니다.",

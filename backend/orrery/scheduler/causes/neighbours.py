@@ -89,8 +89,8 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 rejecting.setdefault((term.topology_key, str(term.selector) or "*"), []).append(other.key)
     for (key, labels), others in rejecting.items():
         yield Diagnosis("anti-affinity-of-others", localized(
-            "Anti-affinity works in both directions. The rule on {pods} keeps this Pod out of the same {key}, because "
-            "this Pod matches {labels}.",
+            "Anti-affinity works in both directions. This Pod matches {labels}, so the anti-affinity of {pods} "
+            "prevents it from sharing a {key} with them.",
             "안티어피니티는 양방향으로 적용됩니다. {pods}의 안티어피니티가 이 Pod 같은 {labels} Pod를 같은 {key}에 "
             "들이지 않습니다.",
             pods=few(others), labels=labels, key=key,

@@ -52,7 +52,7 @@ def old_replicas(inquiry: Inquiry) -> Iterator[Diagnosis]:
         return
     sentence = localized(
         "The rolling update of the Deployment {name} is deadlocked. The old Pods ({pods}) stay until the new Pod is "
-        "ready, but the new Pod cannot be scheduled until an old one is gone.",
+        "ready. However, the new Pod cannot be scheduled until an old one is gone.",
         "Deployment {name}의 롤링 업데이트가 스스로를 막고 있습니다. 이전 Pod({pods})는 새 Pod가 준비될 때까지 남아 "
         "있는데, 새 Pod에는 이전 Pod의 자리가 필요합니다.",
         name=name, pods=keys,

@@ -38,8 +38,7 @@ def lack_of_room(inquiry: Inquiry) -> Iterator[Diagnosis]:
     yield from (_short_of(inquiry, nodes, name, asked[name]) for name in everywhere)
     if nodes and not everywhere and all(short):
         yield Diagnosis("resources-apart", localized(
-            "Each of these resources is available on some node, but no single node has enough of them all: "
-            "{resources}.",
+            "Each resource is available somewhere, but no single node has enough of every one: {resources}.",
             "{resources} 각각은 여유가 있는 노드가 있지만, 모두 충분한 노드는 없습니다.",
             resources=few(name for each in short for name in each),
         ))
@@ -73,8 +72,8 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
         key=lambda other: -other.requests[resource],
     )
     return Diagnosis("full", localized(
-        "The Pod requests {asked} {resource}, but no eligible node has more than {most} free because of the requests "
-        "made by {pods}. The scheduler counts requests, not actual usage.",
+        "The Pod requests {asked} {resource}, but no eligible node has more than {most} free. Capacity is already "
+        "reserved by {pods}. The scheduler counts requests, not actual usage.",
         "Pod는 {resource} {asked}(을/를) 요청하지만, {pods}의 요청을 빼면 쓸 수 있는 노드에 많아야 {most}만 남습니다. "
         "기준은 실제 사용량이 아니라 요청입니다.",
         asked=wanted, resource=resource, most=most, pods=few(other.key for other in others),

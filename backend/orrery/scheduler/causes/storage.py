@@ -170,7 +170,8 @@ def _unmatched(inquiry: Inquiry, claim: Document, volume: Document) -> Diagnosis
         ))
     if _is_released(volume):
         return Diagnosis("volume-released", localized(
-            "The volume {volume} would match the claim {claim}, but is Released: it still refers to a deleted claim.",
+            "The volume {volume} would match the claim {claim}, but its status is Released: the volume still refers "
+            "to a deleted claim.",
             "볼륨 {volume}(은/는) 클레임 {claim}에 맞지만 Released 상태입니다. 삭제된 클레임을 아직 참조하고 있습니다.",
             volume=offered, claim=name,
         ), (remedy("reuse-volume", claim=name, volume=offered),))

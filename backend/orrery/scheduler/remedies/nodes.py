@@ -173,8 +173,8 @@ class AddNode(RemedyKind):
 class ReturnNode(AddNode):
     name = "return-node"
     text = localized(
-        "bring back the node {host}, which holds the only copy of volume {volume}; otherwise the data is lost and you "
-        "need a new claim",
+        "bring back the node {host}, which holds the only copy of volume {volume} (without that node, the data is "
+        "lost and you need a new claim)",
         "볼륨 {volume}의 데이터가 있는 유일한 노드 {host} 되살리기(되살릴 수 없으면 데이터도 없으니 새 클레임이 "
         "필요합니다)",
     )

@@ -120,7 +120,7 @@ class BindClaim(RemedyKind):
 class ProvideVolume(BindClaim):
     name = "provide-volume"
     text = localized(
-        "create a default StorageClass with a provisioner, or a PersistentVolume, for {claim}",
+        "create a default StorageClass with a provisioner, or create a PersistentVolume for {claim}",
         "{claim}에 쓸 기본 StorageClass와 프로비저너, 또는 PersistentVolume 만들기",
     )
     effort = 250
@@ -202,7 +202,8 @@ class MatchVolume(RemedyKind):
 class ReuseVolume(MatchVolume):
     name = "reuse-volume"
     text = localized(
-        "if the claim {claim} should have access to the data on the volume {volume}, remove the volume's claimRef",
+        "remove the claimRef from the volume {volume}, but only if the claim {claim} is meant to have access to the "
+        "data",
         "클레임 {claim}(이/가) 남은 데이터를 받아도 된다면 볼륨 {volume}의 claimRef 제거하기",
     )
     effort = 200

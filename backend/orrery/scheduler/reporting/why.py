@@ -34,8 +34,8 @@ def why(decision: Decision) -> str:
         )
     if decision.tied:
         return localized(
-            "Of the {count} nodes that pass, {node} ties with {others} for the highest total score ({total}); the "
-            "scheduler picks one of them at random.",
+            "Of the {count} nodes that pass, {node} ties with {others} for the highest total score ({total}). The "
+            "scheduler picks one of the tied nodes at random.",
             "통과한 노드 {count}개 중 {node}의 합계가 {total}점으로 가장 높습니다. {others}(와/과) 동점이라 스케줄러가 "
             "무작위로 고릅니다.",
             node=decision.selected, count=len(scored),
@@ -54,7 +54,7 @@ def _ahead(decision: Decision, scored: list[NodeVerdict]) -> str:
         ((each.weighted - theirs.get(each.plugin, 0), each.plugin) for each in best.scores), key=lambda lead: -lead[0]
     )
     return localized(
-        "Of the {count} nodes that pass, {node} has the highest total score ({total}); it leads {second} by {ahead} "
+        "Of the {count} nodes that pass, {node} has the highest total score ({total}). It leads {second} by {ahead} "
         "because of {reasons}.",
         "통과한 노드 {count}개 중 {node}의 합계가 {total}점으로 가장 높습니다. {second}보다 {ahead}점 높습니다: "
         "{reasons}.",

@@ -73,7 +73,7 @@ def add(api: APIRouter, lessons: LessonService, exercises: ExerciseService, exam
         catalogue.exam(asked.exam)
         if asked.is_open and asked.exam in catalogue.earlier_exams:
             raise ValueError(localized(
-                "only the results of this exam are stored: to hold the exam again, open its file",
+                "only the results of this exam are stored: to hold the exam again, open the exam's lesson file",
                 "결과를 보기 위해 남겨 둔 시험입니다. 다시 치르려면 그 시험 파일을 여세요.",
             ))
         lessons.file.state.set_open(asked.exam, asked.is_open)

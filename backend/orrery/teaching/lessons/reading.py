@@ -131,7 +131,7 @@ def _with_advice(error: DocumentError) -> str:
     if not re.search("expected ',' or|the tag !|mapping values are not|cannot start any token", str(error)):
         return error_message(error)
     return localized(
-        "{error}. If that is text or a condition, put it in double quotes",
+        "{error}. If the value is text or a condition, put it in double quotes",
         "{error}. 그 자리에 글이나 조건을 썼다면 큰따옴표로 감싸세요", error=error_message(error),
     )
 
@@ -357,7 +357,7 @@ def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
     else:
         count = len(captions_of(step))
         text = localized(
-            "this list needs one entry for each caption of the step ({count} in all)",
+            "this list needs one entry for each of the step's captions ({count} in all)",
             "이 목록에는 단계의 자막마다 글이 하나씩 필요합니다: {count}개", count=count,
         )
         lists = {"notes": step.notes, "explanation": step.explanation}

@@ -34,7 +34,7 @@ export const access = {
   'access.kubeconfig': 'Download the kubeconfig for this branch',
   'class.enterCode': 'Enter your code',
   'class.codeWhy':
-    'The code from your lecturer lets you vote and do exercises. It works on any device, so keep it to yourself.',
+    'The code from your lecturer lets you vote and do exercises. The code works on any device, so keep it to yourself.',
   'class.needsCode': 'In this class, you need your personal code to do exercises and to vote.',
   'class.code': 'Code',
   'class.signIn': 'Sign in',
@@ -63,12 +63,12 @@ export const access = {
   'class.open': 'Open the exam',
   'class.close': 'Close the exam',
   'class.closeAsk':
-    '{count} {count|student is|students are} still working. Their exam will end now. They will not get the time back if you reopen it.',
+    '{count} {count|student is|students are} still working. Their exam will end now. They will not get the time back if you reopen the exam.',
   'class.sittings': '{count} started · {working} still working',
   'class.notFinal': '{count} not final',
   'class.mayRise': 'points may still rise',
   'class.dropped':
-    'The new list leaves out {count} {count|student|students} from the previous list ({names}). Their work is kept, but their codes will not work until these students are on the list again.',
+    'The new list leaves out {count} {count|student|students} from the previous list ({names}). Their work is kept, but their codes are disabled until you put these students back on the list.',
   'class.earlier': '(sitting {number}; previous best: {points})',
   'access.name': 'Your name',
 } as const;

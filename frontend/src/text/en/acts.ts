@@ -21,7 +21,7 @@ export const acts = {
   'deploy.hint': 'Works like kubectl apply. Separate multiple documents with ---.',
   'deploy.image': 'Define an image',
   'deploy.imageHint':
-    'Defines how this image behaves in the simulation. The definition only affects new containers, so restart any that are already running.',
+    'Defines how this image behaves in the simulation. The definition only affects new containers. Restart running containers to apply it.',
   'deploy.apply': 'Apply',
   'deploy.cancel': 'Cancel',
   'deploy.created': '{object} created',

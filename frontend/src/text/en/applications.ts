@@ -25,7 +25,8 @@ export const applications = {
   'apps.own': 'Your namespaces',
   'apps.every': 'All namespaces',
   'apps.back': 'All applications',
-  'apps.mapHint': 'Solid lines show requests. Dashed lines point to Services that are referenced but not called.',
+  'apps.mapHint':
+    'Solid lines show requests. Dashed lines point to Services that an application refers to but does not call.',
   'apps.hint': 'Click an application to see its Pods, Services and requests.',
   'apps.empty':
     'No applications are running here yet. Choose “Run a Deployment”, or type kubectl create deployment in the terminal.',

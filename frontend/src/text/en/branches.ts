@@ -38,14 +38,14 @@ export const branches = {
   'site.failed':
     'The cluster has stopped: {reason}. Close other tabs, or try an up-to-date browser. If this happens in every browser, one of the site’s files is damaged.',
   'site.notLoaded':
-    'A download failed ({reason}). Check your connection. If it fails again, tell the owner of this site.',
+    'A download failed ({reason}). Check your connection. If the problem persists, tell the owner of this site.',
   'site.missing':
     'A download failed and is being retried ({reason}). Check your connection, or reload if the site was updated.',
   'site.blocked': 'Your cluster is waiting for a download.',
   'site.loss.reload':
-    'Orrery is embedded in another page, so your work will be lost when you reload or leave. Save it as a file first.',
+    'Orrery is embedded in another page, so your work will be lost when you reload or leave. Save your work as a file first.',
   'site.loss.week':
-    'This browser deletes your work if you do not visit for seven days. Save it as a file before you leave.',
+    'This browser deletes your work if you do not visit for seven days. Save your work as a file before you leave.',
   'site.save': 'Save a file',
   'site.download.unreachable': 'no connection',
   'site.download.status': 'HTTP {detail}',
@@ -58,7 +58,7 @@ export const branches = {
   'site.kubectl':
     'This cluster runs in your browser, where your own kubectl cannot reach it. To use kubectl, install Orrery and start orrery serve. Then open your hand-in there.',
   'site.again': 'Try again',
-  'site.unsaved': 'This browser cannot store your run ({reason}). Before you leave, save it as a file.',
+  'site.unsaved': 'This browser cannot store your run ({reason}). Before you leave, save the run as a file.',
   'run.restored': 'The server was restarted. The run has resumed where it left off.',
   'run.restarted': 'The server was restarted, and a new run has begun.',
   'run.replaced': 'A new run has begun.',

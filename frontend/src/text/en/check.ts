@@ -9,7 +9,7 @@ export const check = {
   'check.shop': 'The demo shop',
   'check.staysHere': 'Nothing leaves this browser. Secret values are replaced as the files are read.',
   'check.goesToServer':
-    'The files are sent to this Orrery server. The objects in the files are stored only if you choose to watch a run. Secret values are replaced as the files are read.',
+    'The files are sent to this Orrery server. The server stores their objects only if you choose to watch a run. Secret values are replaced as the files are read.',
   'check.export': 'For a Helm chart, save the output of helm template. To export a running cluster, run:',
   'check.onlyPresenter': 'In a class, only the presenter can check files. On your own machine, use orrery check.',
   'check.noFiles': 'The folder has no files ending in .yaml, .yml or .json.',
@@ -45,9 +45,9 @@ export const check = {
   'check.allClear':
     'The failure tests found no problems that you could fix in the manifests. This result depends on the assumptions listed on this page.',
   'check.seeBelow': 'No workload became ready. See “Not checked” for the reasons.',
-  'check.cell.ok': 'The Service answered every request whenever this kind of failure was tested.',
+  'check.cell.ok': 'The Service answered every request in all tests of this kind of failure.',
   'check.cell.not-tried': 'This kind of failure was not tested for this Service.',
-  'check.cell.unknown': 'This Service depends on another that could not be checked, so the result is unknown.',
+  'check.cell.unknown': 'This Service depends on another Service that could not be checked, so the result is unknown.',
   'check.cell.unavoidable':
     'Until Kubernetes notices that a node is dead, it keeps sending requests to that node’s Pods. No manifest can prevent this, so it is not reported as a finding.',
   'check.cell.other': 'There is no separate finding for this outage. Watch the run to see the cause.',

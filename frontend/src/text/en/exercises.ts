@@ -57,7 +57,7 @@ export const exercises = {
   'exercise.nothingToUndo': 'Undo: you have not changed anything yet',
   'exercise.restart': 'Restart',
   'exercise.restartAsk':
-    'The cluster will be reset and your changes will be lost. Your best attempt and any hints you used still count.',
+    'The cluster will be reset and your changes will be lost. Your best attempt still counts, and so do any hints you used.',
   'exercise.cancel': 'Cancel',
   'exercise.wait': 'Skip {seconds} s',
   'exercise.skipping': 'Stop skipping ({seconds} s)',
@@ -71,7 +71,7 @@ export const exercises = {
   'exercise.setback.after': 'It happened after',
   'exercise.continueBefore': 'Rewind to just before that',
   'exercise.setback.noPass': 'You cannot pass with the cluster in this state.',
-  'exercise.setback.goOn': 'Or carry on and fix it.',
+  'exercise.setback.goOn': 'You can also carry on and fix the problem.',
   'exercise.passed': 'Solved',
   'exercise.fault': 'What went wrong',
   'exercise.repair': 'Your fix',
@@ -81,7 +81,7 @@ export const exercises = {
   'exercise.next': 'Next exercise',
   'exercise.handIn': 'Hand in',
   'exercise.handInHow':
-    'A single file or link contains your work on all the exercises. Give it to your lecturer, or use it to continue on another computer.',
+    'Save your work on all the exercises as one file or link. Give it to your lecturer, or use it to continue on another computer.',
   'exercise.name': 'Your name or student number',
   'exercise.file': 'Save file',
   'exercise.link': 'Copy link',
@@ -98,7 +98,7 @@ export const exercises = {
   'exercise.worked': 'A worked solution',
   'exercise.vary': 'Try another variant',
   'exercise.varyAsk':
-    'You will get a new cluster with different names. In some exercises, the fault will also be in a different place. Your best attempt and any hints you used still count.',
+    'You will get a new cluster with different names. In some exercises, the fault will also be in a different place. Your best attempt still counts, and so do any hints you used.',
   'exercise.begunBefore':
     'You have started this exercise before. If the exercise file has changed since then, choose Restart.',
   'exam.mark': 'The pass mark is {mark} %.',
@@ -126,7 +126,7 @@ export const exercises = {
   'exam.runsOn':
     'Your clusters will keep running for a moment, so your last commands can still earn points. You can hand in now.',
   'exam.notInHandIn': 'This hand-in does not include your exam work. Hand in each exam from its own page:',
-  'exam.handInHow': 'A single file or link contains your work on this exam. Give it to your lecturer.',
+  'exam.handInHow': 'Save your exam work as one file or link. Give it to your lecturer.',
   'roster.title': 'Class progress',
   'roster.anonymous': 'Another student’s cluster',
   'roster.count': '{count} started · {passed} solved',
@@ -148,7 +148,7 @@ export const exercises = {
     'The student’s browser reported some goals as met, but the server’s replay could not confirm them.',
   'roster.unchecked': 'could not be checked',
   'roster.uncheckedHint':
-    'The server’s replay failed or took too long. The student’s work may still be correct. Grade this student’s hand-in to find out.',
+    'The server’s replay failed or took too long. The student’s work may still be correct. To find out whether it is correct, grade this student’s hand-in.',
   'roster.claimed': 'Reported, but not checked',
   'roster.claimedCount': '{count} more not checked',
   'roster.back': 'Stop showing it',

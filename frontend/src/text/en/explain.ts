@@ -69,7 +69,7 @@ export const explain = {
   'explain.refusesNow': 'now rejects',
   'explain.noTimes': 'No timings are available for this result.',
   'explain.times':
-    'The plugins took {total} µs for this Pod on {nodes} {nodes|node|nodes}. This was measured in Orrery’s Python scheduler; the real one is written in Go.',
+    'The plugins took {total} µs for this Pod on {nodes} {nodes|node|nodes}. These timings are from Orrery’s Python scheduler; the real scheduler is written in Go.',
   'explain.points': 'Extension points',
   'explain.plugin': 'plugin',
   'explain.byPoint': 'by extension point',

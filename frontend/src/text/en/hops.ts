@@ -44,10 +44,10 @@ export const hops = {
   'raft.AppendEntries': 'The leader {source} sends log entry {object} to {target}.',
   'raft.AppendEntries.empty': 'The leader {source} checks how much of {target}’s log matches its own.',
   'raft.AppendReply': '{source} confirms to {target} that entry {object} is on disk.',
-  'raft.AppendReply.refused': '{source} rejects entry {object}: its previous entry does not match the leader’s.',
+  'raft.AppendReply.refused': '{source} rejects entry {object}: the preceding entry does not match the leader’s log.',
   'raft.Heartbeat': 'The leader {source} sends {target} a heartbeat.',
   'raft.HeartbeatReply': '{source} acknowledges the leader’s heartbeat.',
-  'raft.ReadIndex': 'Before serving a read, {source} asks the leader which entries to apply.',
+  'raft.ReadIndex': 'Before serving a read, {source} asks the leader which log entries it must apply.',
   'raft.ReadIndexReply':
     '{source} confirms that it is still the leader and tells {target} which entries to apply first.',
   'raft.RequestPreVote': '{source} asks whether {target} would vote for it in term {object} (pre-vote).',
@@ -60,7 +60,7 @@ export const hops = {
   'raft.InstallSnapshot.part':
     '{target} is too far behind, so the leader {source} sends it part of a snapshot: {object}.',
   'raft.SnapshotReply': '{source} has received {object} of the snapshot and is waiting for the next part.',
-  'raft.TransferLeader': '{source} forwards a request to {target} to make {object} the leader.',
+  'raft.TransferLeader': '{source} forwards a request to {target}: make {object} the leader.',
   'raft.TimeoutNow': 'The leader {source} tells {target} to start an election now.',
   'hop.cri': 'The kubelet on {host} calls its container runtime: {label}.',
   'hop.cri.done': 'The container runtime on {host} responds: {object}.',

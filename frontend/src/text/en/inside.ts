@@ -126,7 +126,8 @@ export const inside = {
 
   'inside.podWorkers': 'Pod workers',
   'inside.noWorkers': 'No Pods.',
-  'inside.withoutIt': 'Pods on this node. Their containers keep running without the kubelet as long as the host is up:',
+  'inside.withoutIt':
+    'Pods on this node. As long as the host is up, their containers keep running without the kubelet:',
   'inside.notTaken': 'The kubelet has not yet seen these Pods, which are bound to its node:',
   'inside.staticPods':
     'The kubelet runs these static Pods from files on this host. The API server only stores their mirror Pods:',
@@ -137,7 +138,7 @@ export const inside = {
   'inside.lease': 'Node lease',
   'inside.noLease': 'No lease yet.',
   'inside.leaseHint':
-    'The kubelet renews it every {renew}. After {grace} without a renewal, the node becomes NotReady.',
+    'The kubelet renews the Lease every {renew}. After {grace} without a renewal, the node becomes NotReady.',
   'inside.reports': 'Node status',
 
   'inside.rules': 'Rules',
@@ -148,9 +149,9 @@ export const inside = {
   'inside.rulesHintUserspace':
     'In {mode} mode, kube-proxy accepts connections itself and distributes them to the endpoints in turn.',
   'inside.rulesHintLeast':
-    'In {mode} mode, the kernel finds a Service in a single lookup. This scheduler chooses the endpoint with the fewest connections.',
+    'In {mode} mode, the kernel finds a Service in a single lookup. This IPVS scheduler chooses the endpoint with the fewest connections.',
   'inside.rulesHintHash':
-    'In {mode} mode, the kernel finds a Service in a single lookup. This scheduler chooses the endpoint by hashing an address.',
+    'In {mode} mode, the kernel finds a Service in a single lookup. This IPVS scheduler chooses the endpoint by hashing an address.',
   'inside.rulesHintOther':
     'In {mode} mode, the kernel finds a Service in a single lookup. Every endpoint is equally likely to be chosen.',
   'inside.lookup': 'Lookup cost on a node',
@@ -247,7 +248,7 @@ export const inside = {
   'inside.backends': 'API servers',
   'inside.backendsNote': '{up} of {all} up',
   'inside.backendsHint':
-    'Connections go to the healthy servers in turn. Health is checked every {every}. A server is removed after {fall} failed checks in a row. It is restored after {rise} successful checks.',
+    'Connections go to the healthy servers in turn. Health is checked every {every}. A server is removed after {fall} failed checks in a row. The server is added back after {rise} successful checks.',
   'inside.backendDown': 'down',
   'inside.requestsOf': '{count} {count|request|requests} handled',
 

@@ -13,7 +13,7 @@ export const objects = {
   'objects.health.warning': 'needs attention',
   'objects.health.failing': 'failing',
   'objects.leftOut':
-    'The list is full, so {count} {count|object is|objects are} not shown. Old Events are dropped first.',
+    'The list is full, so {count} {count|object is|objects are} not shown. Old Events are the first to be left out.',
   'objects.moreOwned': 'It owns {count} more.',
   'objects.olderEvents': 'Show older Events',
   'objects.noAnswer': 'The server is not responding. Check your connection.',
@@ -74,7 +74,7 @@ export const objects = {
   'podLogs.moreLines': 'Older lines not shown: {count}. The search includes them.',
   'podLogs.morePods': 'Pods not included: {count}. Open their logs one by one.',
   'podLogs.stale': 'The lines above were read earlier.',
-  'podLogs.past': 'Logs up to {time}. At that time, kubectl may not have been able to read these logs.',
+  'podLogs.past': 'Logs up to {time}. These logs may not have been available to kubectl at the time.',
 
   'objectStatus.title': 'Desired and actual state',
   'objectStatus.what': 'property',

@@ -38,7 +38,7 @@ export const rights = {
     'Anonymous requests are turned off. They are rejected with 401 before any authorizer is consulted.',
   'rights.masters': 'Members of this group can do anything. No authorizer is consulted.',
   'rights.webhookNote':
-    'The webhook is only consulted for real requests. Send a request to see its decision. It can allow the request, deny it, or defer to the remaining authorizers. If no authorizer allows the request, it is denied.',
+    'The webhook is only consulted for real requests. Send a request to see its decision. The webhook can allow the request, deny it, or defer to the remaining authorizers. If no authorizer allows the request, it is denied.',
   'rights.ofNode': 'Node (limited to what the node and its Pods need)',
   'rights.incomplete':
     'A webhook cannot list its rules. It may allow more than is shown here. It may also deny requests that later authorizers would allow.',

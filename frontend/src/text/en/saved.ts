@@ -25,19 +25,20 @@ export const saved = {
   'saved.detail.events': 'Details of other events: {percent}%',
   'saved.detail.heartbeats': 'Details of heartbeats, Leases and Events: {percent}%',
   'saved.unreadable':
-    'This file cannot be read. It may be incomplete, so try copying it again. It requires Chrome 110, Firefox 115, Safari 16.4 or newer.',
+    'This file cannot be read. It may be incomplete, so try copying it again. The file requires Chrome 110, Firefox 115, Safari 16.4 or newer.',
   'saved.noScript': 'Orrery needs JavaScript: open this file in a browser, not in a preview.',
   'saved.badge': 'Recording',
   'saved.about': 'About this file',
   'saved.about.run':
     'This file is a recording: you can play it and inspect it, but not change the cluster. To continue with a live cluster, save the run file. Then choose Share in Orrery and open the file.',
   'saved.about.lesson':
-    'This file is a recording of the lesson. Page Down advances, Page Up goes back, and W opens your notes. You need Orrery itself for exercises, phone voting, the live cluster and detours to other scenes.',
+    'This file is a recording of the lesson. Page Down advances, Page Up goes back, and W opens your notes. Some features work only in Orrery itself: exercises, phone voting, the live cluster and detours to other scenes.',
   'saved.document': 'Save the run file',
   'saved.licences': 'Licences',
   'saved.noView': 'This view needs a live cluster',
   'saved.noExercise': 'This exercise needs a live cluster: open it in Orrery.',
-  'saved.missing': 'This is not in the file. Click “Recording” at the top to see what was left out and how to get it.',
+  'saved.missing':
+    'This data was not saved in the file. Click “Recording” at the top to see what was left out and how to get it.',
   'saved.needsServer': 'This needs a live cluster, but this file is only a recording. Try it in Orrery itself.',
   'saved.end': 'Skip to the end',
   'saved.pace': 'As recorded',

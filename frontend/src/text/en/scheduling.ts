@@ -102,7 +102,7 @@ export const scheduling = {
     'Filter: each node goes through the filters until one of them rejects it. {feasible} of {all} {all|node|nodes} {feasible|passes|pass}.',
   'sched.say.PreScore': 'PreScore: the plugins prepare to score the {feasible} {feasible|node|nodes} that passed.',
   'sched.say.Score':
-    'Score: each plugin rates the {feasible} {feasible|node|nodes} on its own scale, producing raw scores.',
+    'Score: each plugin uses its own scale to give raw scores to the {feasible} {feasible|node|nodes}.',
   'sched.say.Normalize': 'NormalizeScore: each plugin’s scores are scaled to 0…100.',
   'sched.say.Sum': 'Scores are multiplied by the plugins’ weights and added up for each node.',
   'sched.say.Select': '{node} has the highest total, {total}.',
@@ -115,7 +115,7 @@ export const scheduling = {
     'No node passed. The Pod moves to the unschedulable queue and is retried when something relevant changes.',
   'sched.say.Failed': 'A plugin returned an error, so the cycle fails. The Pod is retried after its back-off.',
   'sched.say.Reserve':
-    'Reserve: the scheduler sets aside the Pod’s resources on {node} so that no other Pod can take them.',
+    'Reserve: the scheduler sets aside resources on {node} for this Pod, so that no other Pod can take them.',
   'sched.say.Permit': 'Permit: plugins can delay the binding. This profile has none.',
   'sched.say.PreBind': 'PreBind: plugins prepare volumes. This Pod needs none.',
   'sched.say.Bind': 'Bind: the scheduler asks the API server to bind the Pod to {node}.',

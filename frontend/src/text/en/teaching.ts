@@ -52,7 +52,7 @@ export const teaching = {
   'teach.again': 'Discuss and vote again',
   'teach.reset': 'Reset the votes',
   'teach.resetAsk':
-    'This deletes the votes on this question so that the class can vote again. They are also removed from the CSV file.',
+    'This deletes the votes on this question so that the class can vote again. The votes are also removed from the CSV file.',
   'teach.csv': 'Save the votes (CSV)',
   'teach.right': 'right',
   'teach.wrong': 'wrong',
@@ -91,7 +91,7 @@ export const teaching = {
   'teach.recordHint': 'Do something, wait for the result, then write a caption',
   'teach.recordAdd': 'Add step',
   'teach.recordFinish': 'Finish and save',
-  'teach.recordFull': 'A recording is limited to {count} steps. Finish and save this one.',
+  'teach.recordFull': 'A recording is limited to {count} steps. Finish and save this recording.',
   'teach.answers': 'Answers',
   'teach.collecting': 'Capturing pictures for the handout. Keep this tab in the foreground.',
   'teach.handoutBusy': 'End the current lesson first. Orrery has to play through a lesson to create its handout.',

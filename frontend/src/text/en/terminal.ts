@@ -30,7 +30,7 @@ export const terminal = {
   'download.title': 'This command needs a file from the internet',
   'download.named': 'The command refers to:',
   'download.asked': 'Your browser will request:',
-  'download.hint': 'The file is fetched by your browser, not by the server. Its text becomes part of this run.',
+  'download.hint': 'The file is fetched by your browser, not by the server. The file’s text becomes part of this run.',
   'download.closed': 'This site does not let other pages read its files.',
   'download.page':
     'This address points to a web page, not to the file itself. Cancel and use the link from the page’s Raw button.',
@@ -101,7 +101,7 @@ export const terminal = {
     'Shows each Pod key in etcd as it is written. The value is JSON here; a real cluster stores protobuf.',
   'terminal.more.apply': 'Creates a Deployment from an existing file.',
   'terminal.more.watch': 'Shows Pods as they change. Ctrl-C stops it.',
-  'terminal.more.status': 'Shows the leader, term and progress of the etcd members.',
+  'terminal.more.status': 'Shows which etcd member is the leader, and each member’s term and progress.',
   'terminal.more.keys': 'Lists every key that Kubernetes stores.',
   'terminal.more.files': "Lists the write-ahead log files on this member's disk.",
   'terminal.more.lease': 'Shows the Lease that records the current scheduler leader.',

@@ -99,7 +99,7 @@ class Provisioner(Controller):
 
     name = "csi-provisioner"
     compares = localized(
-        "the claims that this driver handles vs. the volumes that exist", "이 드라이버의 클레임과 실제로 있는 볼륨"
+        "this driver's claims vs. the existing volumes", "이 드라이버의 클레임과 실제로 있는 볼륨"
     )
     driver = ""
     fs_type = ""

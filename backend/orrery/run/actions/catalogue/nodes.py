@@ -94,8 +94,8 @@ ACTIONS = (
         effect="machine", need="faults", danger=True, form=lambda it: (),
         change=lambda it, _: it.view.run.workers.remove(it.name),
         note=lambda it: localized(
-            "This permanently powers off {node} and deletes its Node object. Its Pods are not replaced for about a "
-            "minute, so drain it first to avoid an outage.",
+            "This permanently powers off {node} and deletes its Node object. The node's Pods are not replaced for "
+            "about a minute, so drain the node first to avoid an outage.",
             "{node} 머신을 영구히 끄고 노드 오브젝트를 삭제합니다. Pod는 1분쯤 뒤에야 교체되므로 Service 중단을 "
             "피하려면 먼저 드레인하세요.",
             node=it.name,

@@ -77,7 +77,7 @@ def of_claim(evidence: Evidence, claim: Object) -> Blockage | None:
         return Blockage(claim, CLASS, missing("StorageClass", name, classes))
     text = (
         localized(
-            "has an empty storageClassName, but there is no volume without a class for it to use",
+            "has an empty storageClassName, so it needs a volume with no class, but none is available",
             "클래스가 빈 문자열이라 볼륨이 자동으로 만들어지지 않고, 클래스 없는 볼륨도 없습니다",
         )
         if volumes.has_class(claim)

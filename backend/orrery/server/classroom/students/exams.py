@@ -122,7 +122,8 @@ class ExamClocks:
     def _keep(self, student: str, exam: str, sitting: ExamSitting) -> None:
         if student and not self._path(student).exists() and len(self._of_class()) >= MOST_STUDENTS:
             raise ValueError(localized(
-                "this server can store exams for at most {most} students: start it with a different --data folder",
+                "this server can store exams for at most {most} students: start the server with a different --data "
+                "folder",
                 "서버는 학생 {most}명까지의 시험을 보관합니다. --data를 바꿔 서버를 시작하세요.", most=MOST_STUDENTS,
             ))
         others = [each for each in self.sittings(student).items() if each[0] != exam]

@@ -176,7 +176,7 @@ class ExerciseService:
             found = await _ask(source, "failed-copy", goal=goal)
             if found is None:
                 raise ValueError(localized(
-                    "there is no copy of the cluster in which this goal failed", "이 목표가 실패한 복사본이 없습니다."
+                    "no failed test of this goal is available to open", "이 목표가 실패한 복사본이 없습니다."
                 ))
             document = await asyncio.to_thread(RunDocument.model_validate_json, found[0])
             name = f"{attempt.label.name[:50]} ({goal[:20]})"

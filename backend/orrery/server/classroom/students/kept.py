@@ -234,8 +234,8 @@ class KeptAttempts:
         is_full = sum(map(len, self._by_student.values())) >= MOST_ATTEMPTS or len(self.of(key.student)) >= MOST_OF_ONE
         if is_full and self.get(key) is None:
             raise ValueError(localized(
-                "a server can store at most {most} attempts ({own} per student): start it with a different --data "
-                "folder",
+                "a server can store at most {most} attempts ({own} per student): start the server with a different "
+                "--data folder",
                 "서버는 실습을 {most}개까지, 한 학생당 {own}개까지 보관합니다. --data를 바꿔 서버를 시작하세요.",
                 most=MOST_ATTEMPTS, own=MOST_OF_ONE,
             ))
