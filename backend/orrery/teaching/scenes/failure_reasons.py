@@ -13,7 +13,7 @@ from orrery.teaching.scenes.scene import Expect, SceneRun, Wait
 def of_failure(run: SceneRun, step: Wait | Expect | None) -> Words:
     """`step` is the one that failed; None: an error came before its check."""
     problem = _problem(run) or localized(
-        "nothing is broken, so try playing the scene again in a new run",
+        "no fault was found, so try playing the scene again in a new run",
         "고장 난 곳은 없으니 새 실행에서 장면을 다시 재생하세요",
     )
     if isinstance(step, Wait):

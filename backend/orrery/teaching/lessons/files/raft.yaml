@@ -1,7 +1,7 @@
 format: lesson/1
 title: {en: Raft and etcd, ko: Raft와 etcd}
 text:
-  en: Elections, majorities, partitions and what a backup contains.
+  en: Learn about elections, majorities, network partitions and backups in etcd.
   ko: 리더 선출, 과반, 네트워크 분할, 백업에 무엇이 들어 있는지를 다룹니다.
 parts:
 - title: {en: Replication and elections, ko: 복제와 리더 선출}
@@ -66,7 +66,7 @@ parts:
           say: {en: "With two of the three members down, no election can succeed.", ko: 셋 중 둘이 없으면 선거가 끝나지 않습니다.}
     do:
     - wait: "!(leaders.etcd in ['', saved.old]) || seconds > 30"
-    say: {en: A follower's timer runs out. It asks for votes and wins with two out of three., ko: "팔로워의 타이머가 만료되어 투표를 요청하고, 셋 중 두 표로 당선됩니다."}
+    say: {en: A follower's timer runs out. It calls an election and wins two of three votes., ko: "팔로워의 타이머가 만료되어 투표를 요청하고, 셋 중 두 표로 당선됩니다."}
     show: raft
     subjects: [votes]
     notes: {en: The timers are randomized so that two members rarely become candidates at the same time., ko: 두 멤버가 동시에 출마하지 않도록 타이머는 무작위입니다.}
@@ -123,7 +123,7 @@ parts:
     - {run: etcdctl put note minority, host: "${{ saved.old }}"}
     - save: {alone: last.ok}
     - {run: etcdctl put note majority, host: "${{ saved.others[0] }}"}
-    say: {en: The other two elect a new leader and accept writes. The isolated member cannot commit any., ko: 둘은 새 리더를 뽑아 쓰기를 받습니다. 고립된 멤버는 받지 못합니다.}
+    say: {en: The other two elect a new leader and accept writes. The isolated member cannot commit., ko: 둘은 새 리더를 뽑아 쓰기를 받습니다. 고립된 멤버는 받지 못합니다.}
     show: raft
     subjects: [entries]
     notes: {en: "Only one side can have a majority, so there is no split brain.", ko: 과반은 하나뿐이므로 스플릿 브레인이 생기지 않습니다.}
@@ -146,7 +146,7 @@ parts:
         why: {en: "By default, a majority must confirm each read.", ko: 기본 설정에서는 읽기도 과반의 확인을 받습니다.}
         instead:
           do: [{run: etcdctl get note --consistency=s --write-out=json, host: "${{ saved.old }}"}]
-          say: {en: "A serializable read skips the check with the other members, so it misses the new key.", ko: serializable 읽기는 확인 없이 응답하므로 새 키가 없습니다.}
+          say: {en: "A serializable read does not consult the other members, so it misses the new key.", ko: serializable 읽기는 확인 없이 응답하므로 새 키가 없습니다.}
       - {text: {en: An error message, ko: 오류 메시지}, right: "!last.ok"}
     do: [{run: etcdctl get note, host: "${{ saved.old }}"}]
     say: {en: The read fails. etcd would rather return an error than stale data., ko: 읽기가 실패합니다. etcd는 틀린 값을 주느니 응답하지 않습니다.}
@@ -167,9 +167,8 @@ parts:
     subjects: [entries]
     explanation:
       en: >-
-        Nothing is merged: the returning member adopts the new leader's log. Any entries it could not commit while
-        isolated are overwritten. No confirmed write is lost, because no client was told that those entries had
-        succeeded.
+        Nothing is merged: the returning member adopts the new leader's log. The uncommitted entries in its old log are
+        overwritten. No confirmed write is lost, because no client was told that those entries had succeeded.
       ko: >-
         로그를 병합하지 않고, 돌아온 멤버가 새 리더의 로그를 그대로 따릅니다. 혼자서 커밋하지 못한 엔트리는 덮어씁니다.
         그 쓰기는 성공했다고 응답한 적이 없으므로 확정된 쓰기는 하나도 잃지 않습니다.
@@ -178,7 +177,7 @@ parts:
   detours: [etcd-full, etcd-disaster, etcd-point-in-time]
   steps:
   - scene: etcd-compaction
-    notes: {en: "Watches need the history, but it cannot grow forever.", ko: watch에는 이력이 필요하지만 무한히 쌓을 수는 없습니다.}
+    notes: {en: "Watches rely on past revisions, but that history cannot grow forever.", ko: watch에는 이력이 필요하지만 무한히 쌓을 수는 없습니다.}
     explanation:
     - en: >-
         Each change gets a sequential number called a revision. Kubernetes components follow changes through a watch, a
@@ -253,7 +252,7 @@ parts:
         복원하면 클러스터 전체가 그 리비전으로 돌아가고 이후의 쓰기는 모두 사라집니다. 따라서 최대 스냅샷 간격만큼의
         작업을 잃을 수 있습니다.
     - en: >-
-        A checksum is a number computed from a file's contents, and is used to detect corruption. etcdutl, the tool that
+        A checksum is a number computed from a file's contents. It is used to detect corruption. etcdutl, the tool that
         restores snapshots, verifies the checksum first. Try a restore before you need one, because that is the only way
         to know that your backup works.
       ko: >-

@@ -1,7 +1,7 @@
 format: lesson/1
 title: {en: Scheduling, ko: 스케줄링}
 text:
-  en: Why a Pod runs where it does, and why some Pods have to wait.
+  en: Learn why a Pod runs where it does and why some Pods have to wait.
   ko: Pod가 왜 그 노드에서 실행되는지, 왜 어떤 Pod는 기다리는지를 다룹니다.
 parts:
 - title: {en: Filters and scores, ko: 필터와 점수}
@@ -30,15 +30,15 @@ parts:
         남은 노드는 모두 Pod를 실행할 수 있으므로 이제 가장 알맞은 노드를 찾습니다. 플러그인은 스케줄러의 한 부분으로,
         노드의 여유 공간 같은 기준 하나를 0점에서 100점으로 평가합니다.
     - en: >-
-        Each score is multiplied by its plugin's weight, so some count more than others. Unlike a failed filter, a low
-        score can be offset by other scores. By default, emptier nodes get more points.
+        Each score is multiplied by its plugin's weight, so some plugins count more than others. Unlike a failed filter,
+        a low score can be offset by other scores. By default, emptier nodes get more points.
       ko: >-
         점수에는 플러그인의 가중치를 곱하므로 기준마다 비중이 다릅니다. 필터와 달리 낮은 점수는 다른 점수로 만회할 수
         있습니다. 기본 설정에서는 여유가 많은 노드가 점수를 더 받습니다.
     - en: >-
         A Binding just records the node's name in the Pod. Starting the Pod is up to the kubelet, the agent on each
-        node. The kubelet finds out through a watch, a request that stays open so that the API server (the cluster's
-        front door) can send it changes.
+        node. The kubelet learns about the Pod through a watch. A watch is a request that stays open so that the API
+        server (the cluster's front door) can report changes.
       ko: >-
         Binding은 Pod에 노드 이름을 기록할 뿐이고, 컨테이너는 각 노드의 에이전트인 kubelet이 시작합니다. watch는 계속
         열려 있는 요청으로, 클러스터의 입구인 API 서버가 이를 통해 kubelet에 변경을 알립니다.
@@ -129,13 +129,13 @@ parts:
       ask: {en: "worker-1 has a taint. Four Pods tolerate it. Where do they go?", ko: "worker-1에 테인트가 있고, Pod 네 개에 그에 맞는 톨러레이션이 있습니다. 어디에 배치될까요?"}
       show: placement
       options:
-      - text: {en: All of them to worker-1, ko: 모두 worker-1에}
+      - text: {en: They all go to worker-1, ko: 모두 worker-1에}
         right: apps.job.nodes.all(node, node == 'worker-1')
         why: {en: A toleration does not attract a Pod to a node., ko: 톨러레이션은 허용할 뿐 끌어당기지 않습니다.}
         instead:
           before: [run: kubectl cordon worker-2 worker-3 worker-4]
-          say: {en: They all go to worker-1 only if something else rules out the other nodes., ko: 다른 노드를 제외하는 규칙이 있어야 모두 worker-1로 갑니다.}
-      - {text: {en: To any of the workers, ko: 어느 워커에든 배치된다}, right: "apps.job.nodes.exists(node, node != 'worker-1')"}
+          say: {en: "To force all the Pods onto worker-1, you must rule out the other nodes.", ko: 다른 노드를 제외하는 규칙이 있어야 모두 worker-1로 갑니다.}
+      - {text: {en: They go to any worker, ko: 어느 워커에든 배치된다}, right: "apps.job.nodes.exists(node, node != 'worker-1')"}
     do:
     - apply:
         apiVersion: apps/v1
@@ -155,8 +155,8 @@ parts:
     explanation:
       en: >-
         A taint is a mark on a node that keeps Pods away, and a toleration lets a Pod ignore it. A toleration allows the
-        Pod onto the node but does not steer it there. To dedicate a node to certain Pods, you also need node affinity,
-        a rule in the Pod's spec that selects that node.
+        Pod onto the node but does not steer it there. To dedicate a node to certain Pods, you also need node affinity.
+        This is a rule in each Pod's spec that selects the node.
       ko: >-
         테인트는 Pod가 오지 못하게 노드에 붙이는 표시이고, 톨러레이션이 있는 Pod는 이를 무시합니다. 톨러레이션은 허용할
         뿐 Pod를 끌어오지는 않습니다. 전용 노드를 만들려면 Pod가 그 노드를 요구하는 규칙인 노드 어피니티도 필요합니다.
@@ -282,7 +282,7 @@ parts:
         PDB를 어기지 않는 Pod를 축출합니다. 다만 다른 방법이 없으면 보호받는 Pod도 축출합니다.
     - en: >-
         Preemption is not instant: the evicted Pod first gets its grace period to shut down, up to 30 seconds by
-        default. It is deleted, not moved. It is replaced only if it is managed by a controller, such as a Deployment.
+        default. The Pod is deleted, not moved. Only Pods managed by a controller, such as a Deployment, are replaced.
       ko: >-
         선점은 즉시 끝나지 않습니다. 축출되는 Pod가 종료되기를 유예 기간(기본 최대 30초) 동안 기다립니다. 이 Pod는
         옮겨지는 것이 아니라 삭제되며, Deployment 같은 컨트롤러가 관리할 때만 대체 Pod가 생깁니다.

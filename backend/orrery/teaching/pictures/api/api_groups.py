@@ -152,7 +152,10 @@ def _etcd(run: PictureRun, definitions: list[Stored], calls: Mapping[str, ApiCal
 
 PICTURE = Picture(
     localized("API groups", "API 그룹"),
-    localized("Which kinds are built in, defined by a CustomResourceDefinition, or served from a Pod.",
-              "어느 종류의 요청을 API 서버, CustomResourceDefinition, Pod의 서버 중 누가 처리하는지 보여 줍니다."),
+    localized(
+        "See whether each kind of object is built in, added by a CustomResourceDefinition or provided by an extension "
+        "server.",
+        "어느 종류의 요청을 API 서버, CustomResourceDefinition, Pod의 서버 중 누가 처리하는지 보여 줍니다.",
+    ),
     _draw,
 )

@@ -174,7 +174,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Watching and polling", "watch와 폴링"),
-    localized("How clients keep their copy of a collection up to date.",
+    localized("See how clients keep their copy of a collection up to date.",
               "클라이언트가 오브젝트 목록의 사본을 어떻게 최신으로 유지하는지 보여 줍니다."),
     _draw, _subjects,
 )

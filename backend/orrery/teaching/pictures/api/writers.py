@@ -129,7 +129,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Writers", "쓰기와 resourceVersion"),
-    localized("Who read and wrote an object, and with which resourceVersion.",
+    localized("See who read or wrote an object and which resourceVersion they used.",
               "누가 어느 resourceVersion으로 오브젝트를 읽고 썼는지 보여 줍니다."),
     _draw, _subjects,
 )

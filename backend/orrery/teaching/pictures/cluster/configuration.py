@@ -88,7 +88,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 PICTURE = Picture(
     localized("Configuration", "클러스터 설정"),
-    localized("How each configuration setting affects the cluster.",
+    localized("See how each configuration setting affects the cluster.",
               "클러스터 설정의 각 항목이 무엇을 만들었는지 보여 줍니다."),
     _draw, lambda run: [(f"setting:{name}", name) for name in SETTINGS],
 )

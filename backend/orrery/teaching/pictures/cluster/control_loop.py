@@ -75,7 +75,10 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Control loop", "제어 루프"),
-    localized("What a controller last saw, what differed from the desired state, and what it did.",
-              "컨트롤러가 마지막으로 본 것, 원하는 상태와의 차이, 그리고 한 일을 보여 줍니다."),
+    localized(
+        "See what a controller last observed, how that differed from the desired state, and how the controller "
+        "reacted.",
+        "컨트롤러가 마지막으로 본 것, 원하는 상태와의 차이, 그리고 한 일을 보여 줍니다.",
+    ),
     _draw, _subjects,
 )

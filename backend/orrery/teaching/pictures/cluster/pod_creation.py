@@ -81,7 +81,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Pod creation", "Pod 생성 과정"),
-    localized("The sixteen main messages from the request to the running container.",
+    localized("Follow the sixteen main messages that turn a request into a running container.",
               "요청부터 컨테이너 실행까지의 주요 메시지 열여섯 개입니다."),
     _draw, _subjects,
 )

@@ -97,7 +97,7 @@ def _with_lease(run: PictureRun, role: str, replicas: list[str], asked: Asked) -
 
 PICTURE = Picture(
     localized("Control plane replicas", "컨트롤 플레인의 레플리카"),
-    localized("Which replicas are active and which are on standby.",
+    localized("See which replicas are active and which are on standby.",
               "어느 레플리카가 일하고 어느 레플리카가 대기하는지 보여 줍니다."),
     _draw, lambda run: [(f"role:{role}", role_name(role)) for role in ROLES],
 )

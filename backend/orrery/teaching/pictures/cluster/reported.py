@@ -86,7 +86,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Desired, actual, reported", "원하는 상태, 실제 상태, 보고된 상태"),
-    localized("A Pod's actual state on its node, compared with the state known to the API server.",
+    localized("Compare a Pod's actual state on its node with the state known to the API server.",
               "노드에서 실제로 실행 중인 Pod와 API 서버가 알고 있는 상태를 나란히 보여 줍니다."),
     _draw, _subjects,
 )

@@ -97,7 +97,8 @@ def _duration(span_ns: int) -> str:
 PICTURE = Picture(
     title=localized("Why?", "왜 그럴까요?"),
     text=localized(
-        "The story of a Pod, a node, a Service or an action: who did what, and where the time went.",
+        "See what happened to a Pod, node or Service, or what an action caused. The story shows who did what and how "
+        "long it took.",
         "Pod, 노드, Service, 사용자 동작의 이야기입니다. 누가 무엇을 했고 시간이 어디에 쓰였는지 보여 줍니다.",
     ),
     draw=draw,

@@ -70,7 +70,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Who is notified", "변경을 받는 컴포넌트"),
-    localized("The components that received a user's change through their watches.",
+    localized("See which components learned of a user's change through their watches.",
               "사람이 바꾼 오브젝트를 watch로 받은 컴포넌트를 보여 줍니다."),
     _draw, _subjects,
 )

@@ -156,7 +156,7 @@ def _subjects(run: PictureRun) -> list[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Copies in etcd", "etcd의 데이터 사본"),
-    localized("Compares a key across all etcd members and a standby etcd cluster.",
+    localized("Compare the copies of a key on each etcd member and in a standby etcd cluster.",
               "etcd의 각 멤버와 대기 etcd에 있는 키를 비교합니다."),
     _draw, _subjects,
 )

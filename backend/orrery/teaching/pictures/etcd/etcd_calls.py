@@ -71,7 +71,7 @@ def _arrows(call: ClientCall) -> list[Arrow]:
 
 PICTURE = Picture(
     localized("Calls to etcd", "etcd 호출"),
-    localized("The latest reads and writes from etcd clients, with their responses.",
+    localized("See the latest reads and writes that clients sent to etcd, and how etcd responded.",
               "etcd 클라이언트의 최근 읽기, 쓰기와 그 응답을 보여 줍니다."),
     _draw, etcd_state.key_subjects,
 )

@@ -139,7 +139,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("etcd leases", "etcd의 리스"),
-    localized("A timeline of leased keys and locks, showing who renews each lease and when it expires.",
+    localized("This timeline shows the leases on keys and locks, including who renews them and when they expire.",
               "리스에 연결된 키와 락을 시간 축에 놓고, 누가 갱신하고 언제 만료되는지 보여 줍니다."),
     _draw, _subjects,
 )

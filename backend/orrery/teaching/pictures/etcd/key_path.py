@@ -97,8 +97,10 @@ def _watchers(run: PictureRun, stored: Stored, names: list[str]) -> tuple[Border
 
 PICTURE = Picture(
     localized("An object's path to etcd", "오브젝트가 etcd로 가는 길"),
-    localized("How an object is written to and read from etcd, whether it is encrypted, and who watches it.",
-              "오브젝트가 etcd에 들어가고 나오는 길과 암호화 여부, 누가 watch하는지 보여 줍니다."),
+    localized(
+        "Follow an object as it is written to etcd and read back. See whether it is encrypted and who is watching it.",
+        "오브젝트가 etcd에 들어가고 나오는 길과 암호화 여부, 누가 watch하는지 보여 줍니다.",
+    ),
     _draw,
     lambda run: [each for each in etcd_state.key_subjects(run)
                  if each[0].removeprefix("key:") in run.projections.objects.by_key],

@@ -102,7 +102,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 PICTURE = Picture(
     localized("etcd keys", "etcd의 키"),
     localized(
-        "The keys, shown as a tree. Open a key to see its value, revision and lease, and whether it is encrypted.",
+        "Browse etcd's keys as a tree. Open a key to see its value, revision, lease and encryption status.",
         "키를 트리로 보여 줍니다. 키를 고르면 값, 리비전, 리스, 암호화 여부가 나옵니다.",
     ),
     _draw, _subjects,

@@ -149,7 +149,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("etcd members", "etcd 멤버"),
-    localized("Which members are running, what is on their disks, and whether they form a majority.",
+    localized("See which members are running, what is on their disks, and whether they form a majority.",
               "어느 멤버가 실행 중이고 디스크에 데이터가 있는지, 과반이 되는지 보여 줍니다."),
     _draw, _subjects,
 )

@@ -187,7 +187,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("etcd revisions", "etcd의 리비전"),
-    localized("A timeline of key versions, compactions, snapshots and restores, along with the database size.",
+    localized("This timeline shows key versions, compactions, snapshots and restores, along with the database size.",
               "키의 버전을 압축, 스냅샷, 복원과 함께 한 줄에 놓고, 데이터베이스 크기를 보여 줍니다."),
     _draw, _subjects,
 )

@@ -68,7 +68,7 @@ def file_box(file: BackupFile, *, sums: bool = False) -> Box:
 
 PICTURE = Picture(
     localized("etcd snapshots", "etcd의 스냅샷"),
-    localized("Snapshot files, their copies, and whether their checksums match.",
+    localized("Compare the checksums of snapshot files and their copies.",
               "스냅샷 파일과 복사본, 체크섬이 맞는지를 보여 줍니다."),
     _draw,
     lambda run: [(f"file:{host}:{path}", f"{host}:{path}") for host, path in backup_places(run)

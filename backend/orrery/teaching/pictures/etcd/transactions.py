@@ -98,7 +98,7 @@ def _key(run: PictureRun, key: bytes, *, ended: bool) -> Box:
 
 PICTURE = Picture(
     localized("etcd transactions", "etcd의 트랜잭션"),
-    localized("The latest transactions, with their conditions and the keys they wrote.",
+    localized("See the latest transactions, with their conditions and the keys they wrote.",
               "최근 트랜잭션의 조건과, 어떤 키를 기록했는지 보여 줍니다."),
     _draw, etcd_state.key_subjects,
 )

@@ -23,7 +23,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     balancers = {each.service: each for each in network.balancers.values() if isinstance(each, CloudLoadBalancer)}
     if run.cluster.config.cloud is None:
         raise NothingToDraw(localized(
-            "This cluster is not running in the cloud. Play the load balancer scene to see one that is.",
+            "This cluster is not running in the cloud. Play the load balancer scene to see a cloud cluster.",
             "이 클러스터는 클라우드에 있지 않습니다. 로드 밸런서 장면에서 볼 수 있습니다.",
         ))
     workers = [host.name for host in run.kernel.hosts.values() if host.role == "worker"]
@@ -82,7 +82,7 @@ def _balancer(run: PictureRun, service: str, balancer: CloudLoadBalancer | None)
 
 PICTURE = Picture(
     shared_words.CLOUD,
-    localized("Cloud machines and load balancers, and the Nodes and Services that represent them.",
+    localized("See how Nodes and Services correspond to machines and load balancers in the cloud.",
               "클라우드의 머신과 로드 밸런서, 그리고 그에 대응하는 노드와 Service를 보여 줍니다."),
     _draw,
 )

@@ -47,7 +47,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("A machine's connections", "머신의 연결"),
-    localized("The ports that a machine's components are connected to.",
+    localized("See which ports the components on a machine are connected to.",
               "머신의 컴포넌트가 어느 포트로 연결을 열어 두었는지 보여 줍니다."),
     _draw, _subjects,
 )

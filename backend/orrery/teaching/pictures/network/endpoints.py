@@ -97,7 +97,7 @@ def _node(run: PictureRun, name: str, service: str, ready: list[str], *, with_ki
 
 PICTURE = Picture(
     localized("Endpoints", "엔드포인트"),
-    localized("A Service's ready Pods, their addresses in its EndpointSlices, and the rules on each node.",
+    localized("See how the addresses of a Service's ready Pods end up in EndpointSlices and in each node's rules.",
               "Service의 준비된 Pod, EndpointSlice에 적힌 주소, 노드마다 있는 규칙을 보여 줍니다."),
     _draw, services,
 )

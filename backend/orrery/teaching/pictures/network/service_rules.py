@@ -170,7 +170,7 @@ def _is_removed(run: PictureRun, box_id: str) -> bool:
 
 PICTURE = Picture(
     localized("Service rules", "Service의 규칙"),
-    localized("How kube-proxy's rules on a node choose a Pod for each connection.",
+    localized("See how a node uses kube-proxy's rules to choose a Pod for each connection.",
               "kube-proxy가 노드에 쓴 규칙이 연결마다 Pod를 어떻게 고르는지 보여 줍니다."),
     _draw, services, _is_removed,
 )

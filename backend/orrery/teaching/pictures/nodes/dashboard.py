@@ -52,7 +52,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     shared_words.DASHBOARD,
-    localized("How the dashboard built a page from an API server response.",
+    localized("See how the dashboard built a page from an API server response.",
               "대시보드가 API 서버의 응답으로 페이지를 만든 과정을 보여 줍니다."),
     _draw, _subjects,
 )

@@ -74,7 +74,7 @@ def _image(pod: Pod, key: str, title: str, pull: ImagePulled | None, since_ns: i
 
 PICTURE = Picture(
     shared_words.IMAGES,
-    localized("A Pod's image, its layers on the node, and how they got there.",
+    localized("See how the layers of a Pod's image reached the node.",
               "Pod의 이미지와 노드에 있는 레이어, 그리고 이미지를 받아 온 과정을 보여 줍니다."),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

@@ -224,7 +224,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Metrics", "메트릭"),
-    localized("Pod resource usage, autoscaler decisions, or Prometheus targets and alerts over time.",
+    localized("Track Pod resource usage, autoscaler decisions or Prometheus data (targets and alerts) over time.",
               "Pod의 사용량, 오토스케일러의 결정, Prometheus의 대상과 알림을 시간에 따라 보여 줍니다."),
     _draw, _subjects,
 )

@@ -145,7 +145,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Monitoring", "모니터링"),
-    localized("How metrics reach Prometheus or an autoscaler, and how alerts reach their receiver.",
+    localized("See how metrics reach Prometheus or an autoscaler, and how alerts reach their receiver.",
               "메트릭이 Prometheus와 알림, 수신자까지, 또는 오토스케일러까지 가는 경로를 보여 줍니다."),
     _draw, _subjects,
 )

@@ -40,6 +40,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 PICTURE = Picture(
     localized("Registered nodes", "등록된 노드"),
-    localized("The cluster's Nodes and whether they are Ready.", "클러스터의 노드와 Ready 여부를 보여 줍니다."),
+    localized("See which of the cluster's Nodes are Ready.", "클러스터의 노드와 Ready 여부를 보여 줍니다."),
     _draw,
 )

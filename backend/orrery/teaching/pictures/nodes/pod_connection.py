@@ -91,7 +91,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("exec and logs", "exec와 logs"),
-    localized("How kubectl runs a command in a container or reads its log.",
+    localized("See how kubectl runs a command in a container or reads its log.",
               "kubectl에서 컨테이너 안의 명령이나 로그까지 가는 경로를 보여 줍니다."),
     _draw, _subjects,
 )

@@ -188,7 +188,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Inside a Pod", "Pod 내부"),
-    localized("A Pod's sandbox and containers, with their writable paths, their privileges and the kernel they use.",
+    localized("Look inside a Pod's sandbox to see each container's writable paths, privileges and kernel.",
               "Pod의 샌드박스와 컨테이너, 쓸 수 있는 경로, 권한, 사용하는 커널을 보여 줍니다."),
     _draw, _subjects,
 )

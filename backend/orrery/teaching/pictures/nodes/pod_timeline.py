@@ -181,7 +181,9 @@ def _service_rows(run: PictureRun, pod: Pod, low: float, now: float) -> Iterator
 
 PICTURE = Picture(
     localized("Pod timeline", "Pod 타임라인"),
-    localized("When a Pod's containers ran, when its probes passed or failed, and when it received Service traffic.",
-              "Pod의 컨테이너가 언제 실행되었고, 프로브 결과가 어땠고, Service가 언제 트래픽을 보냈는지 보여 줍니다."),
+    localized(
+        "See when a Pod's containers ran, when its probes passed or failed, and when it received Service traffic.",
+        "Pod의 컨테이너가 언제 실행되었고, 프로브 결과가 어땠고, Service가 언제 트래픽을 보냈는지 보여 줍니다.",
+    ),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

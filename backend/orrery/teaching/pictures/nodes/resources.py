@@ -168,7 +168,10 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Resources", "리소스"),
-    localized("CPU and memory requests, limits and usage on a node, including throttling, OOM kills and evictions.",
-              "노드의 CPU와 메모리 요청, 제한, 사용량을 스로틀링, OOM 종료, 축출과 함께 보여 줍니다."),
+    localized(
+        "Compare a node's CPU and memory usage with the requests and limits. Throttling, OOM kills and evictions are "
+        "also shown.",
+        "노드의 CPU와 메모리 요청, 제한, 사용량을 스로틀링, OOM 종료, 축출과 함께 보여 줍니다.",
+    ),
     _draw, _subjects,
 )

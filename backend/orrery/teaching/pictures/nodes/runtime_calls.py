@@ -113,7 +113,7 @@ def _call_behind(run: PictureRun, effect: TraceEvent) -> MessageSent | None:
 
 PICTURE = Picture(
     localized("Calls to the runtime", "런타임 호출"),
-    localized("The calls that the kubelet made to the container runtime to start or stop a Pod.",
+    localized("See how the kubelet called the container runtime to start or stop a Pod.",
               "Pod를 시작하거나 중지하려고 kubelet이 컨테이너 런타임에 보낸 호출을 보여 줍니다."),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

@@ -60,7 +60,7 @@ def _pod_box(run: PictureRun, pod: Pod, detail: str) -> Box:
 
 PICTURE = Picture(
     localized("Container runtimes", "컨테이너 런타임"),
-    localized("Each node's runtime and kubelet, and whether its Pods are actually running.",
+    localized("Check each node's runtime and kubelet, and see whether the node's Pods are actually running.",
               "노드마다 런타임과 kubelet, 그리고 Pod가 실제로 실행 중인지 보여 줍니다."),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

@@ -137,7 +137,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Scheduling decision", "스케줄링 결정"),
-    localized("The filters that ruled out nodes for a Pod, and the scores of the remaining nodes.",
+    localized("See which filters ruled out nodes for a Pod and how the remaining nodes scored.",
               "어느 필터가 노드를 제외했고, 남은 노드 중 어느 노드가 점수로 선택되었는지 보여 줍니다."),
     _draw, _subjects,
 )

@@ -174,7 +174,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Devices", "장치"),
-    localized("The GPUs and other devices on each node, and the Pods and claims they are allocated to.",
+    localized("See how each node's devices, such as GPUs, are allocated to Pods and claims.",
               "노드의 GPU 같은 장치와, 그 장치를 할당받은 Pod와 클레임을 보여 줍니다."),
     _draw, _subjects,
 )

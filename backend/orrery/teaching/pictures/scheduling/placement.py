@@ -292,7 +292,7 @@ def _is_removed(run: PictureRun, box_id: str) -> bool:
 
 PICTURE = Picture(
     localized("Placement", "Pod 배치"),
-    localized("The Pods in each zone and on each node, and why a waiting Pod cannot be scheduled.",
+    localized("See how Pods are spread across zones and nodes, and why a waiting Pod cannot be scheduled.",
               "존과 노드에 배치된 Pod, 그리고 대기 중인 Pod가 배치되지 못한 이유를 보여 줍니다."),
     _draw, _subjects, _is_removed,
 )

@@ -149,7 +149,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Who places a Pod", "Pod를 배치하는 주체"),
-    localized("A Pod's scheduler, and the extenders and custom plugins it calls.",
+    localized("See which scheduler handles a Pod, and which extenders and custom plugins are involved.",
               "Pod를 맡은 스케줄러와, 그 스케줄러가 호출하는 익스텐더와 사용자 플러그인을 보여 줍니다."),
     _draw, _subjects,
 )

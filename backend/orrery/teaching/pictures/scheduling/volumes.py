@@ -153,7 +153,9 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Volumes", "볼륨"),
-    localized("A claim's Pods, StorageClass and volume, with their zones and the progress of the mount.",
-              "클레임과 그 Pod, 클래스, 볼륨, 각각의 존, 그리고 마운트가 어디까지 되었는지 보여 줍니다."),
+    localized(
+        "See how a claim links Pods to a StorageClass and a volume. The picture also shows zones and mount progress.",
+        "클레임과 그 Pod, 클래스, 볼륨, 각각의 존, 그리고 마운트가 어디까지 되었는지 보여 줍니다.",
+    ),
     _draw, _subjects,
 )

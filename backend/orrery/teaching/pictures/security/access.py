@@ -238,7 +238,9 @@ def _result(request: JudgedRequest, action: RequestedAction) -> Box:
 
 PICTURE = Picture(
     localized("Access", "접근 권한"),
-    localized("The binding, role and rule that allowed a request, or the missing link in that chain.",
-              "요청을 허용한 바인딩, Role, 규칙을 보여 줍니다. 거부되었다면 빠진 것을 보여 줍니다."),
+    localized(
+        "See which binding, role and rule allowed a request. If the request was denied, see which one was missing.",
+        "요청을 허용한 바인딩, Role, 규칙을 보여 줍니다. 거부되었다면 빠진 것을 보여 줍니다.",
+    ),
     _draw, request_subjects(_of_rbac),
 )

@@ -291,7 +291,7 @@ def _policy(run: PictureRun, name: str, policy: Mapping[str, Any]) -> Graph:
 
 PICTURE = Picture(
     shared_words.ADMISSION,
-    localized("How admission modified an object, or which plugin, webhook or policy rejected it.",
+    localized("See how an object was modified during admission, or which plugin, webhook or policy rejected it.",
               "승인 단계가 오브젝트에서 바꾼 것과, 거부한 플러그인, 웹훅, 정책을 보여 줍니다."),
     _draw, request_subjects(_was_admitted),
 )

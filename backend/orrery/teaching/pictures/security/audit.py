@@ -58,7 +58,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Writes in the audit log", "감사 로그의 쓰기"),
-    localized("Who changed objects of a given kind, and how.",
+    localized("See who changed objects of a given kind and what they did.",
               "한 종류의 오브젝트를 누가 어떻게 바꿨는지 보여 줍니다."),
     _draw, _subjects,
 )

@@ -135,7 +135,7 @@ def _user(request: JudgedRequest, box_id: str) -> Box:
 
 PICTURE = Picture(
     shared_words.AUTHENTICATION,
-    localized("A request's credentials, how they are verified, and the user they identify.",
+    localized("See how a request's credentials are verified and which user they identify.",
               "요청의 자격 증명을 무엇으로 확인하고 어느 사용자로 인정하는지 보여 줍니다."),
     _draw, request_subjects(),
 )

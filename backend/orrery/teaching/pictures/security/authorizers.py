@@ -89,7 +89,7 @@ def _passing(box: Box, request: JudgedRequest, reason: str) -> Box:
 
 PICTURE = Picture(
     localized("Authorizers", "권한 부여 순서"),
-    localized("The authorizers that an API server consults in turn, and each one's verdict on a request.",
+    localized("See how each of the API server's authorizers responds to a request in turn.",
               "API 서버가 차례로 묻는 권한 부여 방식과, 각각이 요청에 내린 판정을 보여 줍니다."),
     _draw, request_subjects(was_authorized),
 )

@@ -209,7 +209,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Certificates", "인증서"),
-    localized("Which authority signed each certificate. Choose a host to see how long its certificates are valid.",
+    localized("See which authority signed each certificate. Choose a host to see how long its certificates are valid.",
               "어느 인증 기관이 어느 인증서에 서명했는지 보여 줍니다. 호스트를 고르면 유효 기간이 나옵니다."),
     _draw, _subjects,
 )

@@ -215,7 +215,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("TLS handshake", "TLS 핸드셰이크"),
-    localized("The certificates that both sides of a connection present, and where a handshake fails.",
+    localized("See which certificate each side of a connection presents, and where a handshake fails.",
               "연결의 양쪽이 제시하는 인증서와, 핸드셰이크가 실패한 곳을 보여 줍니다."),
     _draw, _subjects,
 )

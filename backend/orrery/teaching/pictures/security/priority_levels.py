@@ -170,7 +170,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Priority levels", "우선순위 레벨"),
-    localized("The seats and queues that an API server uses to share its capacity among clients.",
+    localized("See how an API server uses seats and queues to share its capacity among clients.",
               "API 서버가 클라이언트들에게 처리 능력을 나누는 자리와 큐를 보여 줍니다."),
     _draw, _subjects,
 )

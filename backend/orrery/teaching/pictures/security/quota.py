@@ -131,7 +131,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Quota", "쿼터"),
-    localized("How much of a ResourceQuota is in use, and what was rejected for exceeding it.",
+    localized("See how much of a ResourceQuota is in use, and what was rejected for exceeding it.",
               "ResourceQuota를 얼마나 썼고 무엇이 들어가지 못했는지 보여 줍니다."),
     _draw, _subjects,
 )

@@ -76,7 +76,7 @@ def _admission(request: JudgedRequest) -> Box | None:
 
 PICTURE = Picture(
     localized("Request", "요청"),
-    localized("Which API server checks a request passed, and which one rejected it.",
+    localized("Follow a request through the API server's checks and see whether any of them rejected it.",
               "요청이 API 서버의 어느 검사를 통과했고 어디서 거부되었는지 보여 줍니다."),
     _draw, request_subjects(),
 )

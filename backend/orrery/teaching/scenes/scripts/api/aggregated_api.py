@@ -63,7 +63,7 @@ SCENE = Scene(
         *_type("pods"),
         Expect("its group fails", lambda run: "ServiceUnavailable" in output(run, "forecasts")),
         Expect("others work", lambda run: "No resources found" in output(run, "pods")),
-        say("If the Pod goes down, only its API group fails. All other kinds still work.",
+        say("If the Pod goes down, only its API group fails. Other groups still work.",
             "그 Pod가 없어지면 그 그룹만 실패합니다. 다른 종류는 그대로 동작합니다.",
             GROUPS),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),

@@ -92,7 +92,7 @@ SCENE = Scene(
         Do("create a Backup", lambda run: _send(run, "nightly", volume="orders")),
         Wait("201 Created", lambda run: api.code(run, "nightly") == 201),
         Expect("the default was filled in", lambda run: dig(api.answer(run, "nightly").body, "spec", "keep") == 7),
-        say("A Backup is stored in etcd like any other object. Its keep field defaults to 7.",
+        say("A Backup is stored in etcd like other objects. Its \"keep\" field defaults to 7.",
             "Backup도 다른 오브젝트처럼 etcd에 저장됩니다. 기본값 keep: 7이 채워집니다.",
             focus.picture("api-groups", focus.last_request(resource="backups", verb="create"), focus.step("handler"))),
         *_type("after"),

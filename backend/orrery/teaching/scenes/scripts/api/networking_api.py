@@ -67,7 +67,8 @@ SCENE = Scene(
     id="networking-api",
     title=localized("Ingress and NetworkPolicy", "Ingress와 NetworkPolicy"),
     text=localized(
-        "Both objects only describe traffic. Add-ons that are not part of Kubernetes read them and do the actual work.",
+        "An Ingress or a NetworkPolicy only describes how traffic should be handled. The actual work is done by "
+        "add-ons that are not part of Kubernetes.",
         "둘 다 트래픽을 기술하는 오브젝트입니다. 실제 일은 쿠버네티스에 들어 있지 않은 프로그램이 합니다.",
     ),
     steps=(

@@ -54,8 +54,8 @@ SCENE = Scene(
     id="two-writers",
     title=localized("Two concurrent writers", "두 사람이 동시에 쓰면"),
     text=localized(
-        "Two people edit the same version of an object. The second gets 409 Conflict and retries, so neither change "
-        "is lost.",
+        "Two people edit the same version of an object. The second person gets a 409 Conflict error and retries, so "
+        "neither change is lost.",
         "둘이 같은 버전을 읽고 수정합니다. 나중 쪽은 409 Conflict를 받고 다시 시도하므로 두 변경이 모두 남습니다.",
     ),
     steps=(

@@ -52,8 +52,8 @@ SCENE = Scene(
     id="atomic-claim",
     title=localized("All or nothing", "전부 아니면 전무"),
     text=localized(
-        "Two Services request the same cluster IP. An etcd transaction checks and writes in one step, so only one of "
-        "them gets it.",
+        "Two Services request the same cluster IP. Only one gets it, because an etcd transaction checks and reserves "
+        "the address in a single step.",
         "두 Service가 같은 클러스터 IP를 원합니다. etcd 트랜잭션이 확인과 쓰기를 한 번에 처리합니다.",
     ),
     steps=(

@@ -88,7 +88,7 @@ SCENE = Scene(
         Wait("all of it is archived", _archived),
         Expect("the hash chain of the records is complete", lambda run: not _archive(run).torn),
         Expect("a record is small", _small),
-        say("After that, only changes are saved. With three changes, the archive is much smaller than the snapshot.",
+        say("After that, only changes are saved. An archive of three changes is much smaller than the snapshot.",
             "그 뒤로는 변경만 저장합니다. 세 번의 변경을 담은 기록은 스냅샷보다 훨씬 작습니다.",
             focus.picture("revisions", BACKUP, focus.object_(CONFIGMAPS, "ledger"))),
         Do("stop", lambda run: terminal.interrupt(run, "backup")),

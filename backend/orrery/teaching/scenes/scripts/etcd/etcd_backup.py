@@ -72,7 +72,7 @@ SCENE = Scene(
         Expect("hash, revision, keys, size", _status),
         Do("change the ConfigMap", lambda run: run.actions.apply([manifests.config_map("kept", color="blue")])),
         Wait("it is changed", lambda run: dig(state.stored(run, CONFIGMAPS, "kept"), "data", "color") == "blue"),
-        say("A snapshot captures a single revision. It contains the value red, but not the later change to blue.",
+        say("A snapshot captures one revision. It has the old value, \"red\", but not the new one, \"blue\".",
             "스냅샷은 한 리비전에서 끝납니다. red는 들어 있지만, 나중에 바꾼 blue는 없습니다.",
             focus.picture("revisions", SAVED, f"key:{KEY}")),
         Do("copy", lambda run: terminal.type_line(run, "copy", f"cp {FILE} {DAMAGED}", host="cp-1")),

@@ -61,7 +61,7 @@ SCENE = Scene(
         Wait("it leads", lambda run: state.etcd_leader(run) == f"{etcd_shell.hosts(run)[0]}/etcd", MINUTE),
         Wait("a write succeeds", lambda run: api.create_config_map(run, "try"), 3 * MINUTE),
         Expect("all objects are there", lambda run: state.deployment(run, "steady") is not None),
-        say("With --force-new-cluster, the survivor drops the others. It is now a majority of one and accepts writes.",
+        say("With --force-new-cluster, the survivor becomes the only member. It can now accept writes on its own.",
             "--force-new-cluster로 시작하면 다른 멤버가 제거됩니다. 혼자서 과반이므로 쓰기가 됩니다.",
             MEMBERS),
         Do("add a member", _take_back),

@@ -88,7 +88,7 @@ SCENE = Scene(
         Wait("there are two voters", lambda run: len(_conf(run).voters) == 2 and etcd_shell.finished(run), 20 * SECOND),
         Wait("a write succeeds", lambda run: api.create_config_map(run, "without-it"), MINUTE),
         Expect("the leader is still the same", lambda run: state.etcd_leader(run) == run.notes["leader"]),
-        say("A log entry removes one member. Writes continue, but they now need both remaining members.",
+        say("One member is removed via the log. Writes continue but now need both remaining members.",
             "로그를 통해 멤버 하나를 제거합니다. 쓰기는 계속되지만 이제 둘 다 있어야 합니다.",
             leader_losses.ENTRIES),
         Do("clear its disk", lambda run: _type(

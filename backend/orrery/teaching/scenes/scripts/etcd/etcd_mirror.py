@@ -52,8 +52,8 @@ SCENE = Scene(
     id="etcd-mirror",
     title=localized("Mirroring to another cluster", "다른 클러스터로 미러링"),
     text=localized(
-        "All keys are copied to another etcd cluster, followed by every later change. The mirror always lags slightly "
-        "behind.",
+        "We copy all keys to a second etcd cluster, then keep copying changes as they happen. The mirror always lags "
+        "slightly behind.",
         "모든 키를 다른 etcd에 복사하고 변경을 따라 씁니다. 미러는 늘 조금 늦습니다.",
     ),
     steps=(
@@ -78,7 +78,7 @@ SCENE = Scene(
         Wait("the copy has it", lambda run: _color_there(run, b"blue")),
         Expect("the copy has its own revisions", lambda run: (
             _there(run).mod_revision != _there(run, "cp-1/etcd").mod_revision)),  # type: ignore[union-attr]
-        say("The mirror catches up. Key versions match, but it has its own revision numbers.",
+        say("The mirror catches up. Key versions match, but revision numbers differ.",
             "미러가 따라잡습니다. 버전은 같지만 리비전 번호는 따로 셉니다.",
             focus.picture("revisions", COPIED, focus.part("standby"))),
         Do("delete it", lambda run: run.actions.delete(CONFIGMAPS.plural, "default", "settings")),

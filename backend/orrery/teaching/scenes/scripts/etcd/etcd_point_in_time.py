@@ -63,8 +63,8 @@ SCENE = Scene(
     id="etcd-point-in-time",
     title=localized("Restoring to just before a mistake", "실수하기 직전으로 돌아가기"),
     text=localized(
-        "An object created after the snapshot is deleted by mistake. We use the archived changes to return to the "
-        "moment before the deletion.",
+        "We take a snapshot, create an object and then delete the object by mistake. We use the archived changes to "
+        "return to the moment before the deletion.",
         "스냅샷을 저장한 뒤에 만든 것을 실수로 지웁니다. 기록한 변경으로 지우기 직전을 되살립니다.",
     ),
     steps=(
@@ -108,7 +108,7 @@ SCENE = Scene(
         Expect("the earlier change is there", lambda run: state.stored(run, CONFIGMAPS, "good") is not None),
         Expect("the later changes are gone", lambda run: state.stored(run, CONFIGMAPS, "bad") is None),
         Do("leave", lambda run: terminal.close(run, "backup")),
-        say("The Deployment is back. It replaces its two stopped Pods with new ones.",
+        say("The Deployment is back. New Pods replace the two that were stopped.",
             "Deployment가 돌아와, 종료된 Pod 두 개를 새 Pod로 교체합니다.",
             focus.applications(focus.object_(DEPLOYMENTS, "shop"), focus.pods("shop"))),
     ),

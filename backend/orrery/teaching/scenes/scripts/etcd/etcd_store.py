@@ -73,8 +73,8 @@ SCENE = Scene(
     id="etcd-store",
     title=localized("A look inside etcd", "etcd 안 들여다보기"),
     text=localized(
-        "Each object is stored under one key. The leader logs each write, and once a majority has it on disk, every "
-        "member applies it.",
+        "Each object is stored under one key. The leader adds each write to the log. Once a majority has saved the "
+        "write to disk, every member applies it.",
         "오브젝트 하나가 키 하나입니다. 리더가 로그에 적고, 과반이 받으면 모든 멤버가 같은 순서로 적용합니다.",
     ),
     steps=(

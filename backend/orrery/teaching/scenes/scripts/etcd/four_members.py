@@ -19,8 +19,8 @@ SCENE = Scene(
     id="four-members",
     title=localized("Why not four?", "왜 넷이 아닌가"),
     text=localized(
-        "With four members, a majority is three. The cluster still tolerates only one failure, but every write waits "
-        "for an extra copy.",
+        "With four members, a majority is three. The cluster still tolerates only one failure, but every write has to "
+        "wait for one more member.",
         "넷의 과반은 셋입니다. 셋일 때처럼 하나만 잃을 수 있는데, 쓰기마다 한 멤버의 저장을 더 기다립니다.",
     ),
     config=four,

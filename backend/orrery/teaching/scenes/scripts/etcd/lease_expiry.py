@@ -68,7 +68,7 @@ SCENE = Scene(
         Wait("the others have taken it out", lambda run: run.notes["ip"] not in _addresses(run), MINUTE),
         Expect("the others are still there",
                lambda run: len(_addresses(run)) == len(state.components(run, "kube-apiserver")) - 1),
-        say("The kubernetes Service gets its endpoints from these keys, so only the two live servers remain.",
+        say("These keys supply the endpoints of the \"kubernetes\" Service. Only the two live servers remain.",
             "kubernetes Service는 이 키들을 따릅니다. 엔드포인트에는 살아 있는 두 서버만 남습니다.",
             focus.picture("keys", _keys, focus.object_(ENDPOINTSLICES, "kubernetes"), "field:addresses")),
         Do("restart it", lambda run: run.actions.fault("restart-process", component=run.notes["server"])),

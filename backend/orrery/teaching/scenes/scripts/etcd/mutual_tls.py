@@ -52,8 +52,8 @@ SCENE = Scene(
     id="mutual-tls",
     title=localized("Mutual TLS", "서로 인증하는 TLS"),
     text=localized(
-        "etcd requires both clients and other members to present a certificate signed by its own certificate "
-        "authority (CA).",
+        "etcd has its own certificate authority (CA). Every client and every member must present a certificate signed "
+        "by that CA.",
         "etcd는 자기 인증 기관이 서명한 인증서만 받습니다. 클라이언트도 멤버도 마찬가지입니다.",
     ),
     steps=(

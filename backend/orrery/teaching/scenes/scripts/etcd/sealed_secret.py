@@ -40,8 +40,8 @@ SCENE = Scene(
     id="sealed-secret",
     title=localized("Encrypting Secrets in etcd", "etcd의 Secret 암호화"),
     text=localized(
-        "Base64 is not encryption. Once the API servers encrypt Secrets, access to etcd or its backups is no longer "
-        "enough to read them.",
+        "Base64 is not encryption. If the API servers encrypt Secrets, no one can read the Secrets directly from etcd "
+        "or its backups.",
         "base64는 암호화가 아닙니다. API 서버가 암호화해 저장하면 etcd나 백업에서 Secret을 읽을 수 없습니다.",
     ),
     config=_config,

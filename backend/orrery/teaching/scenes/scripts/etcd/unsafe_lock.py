@@ -99,8 +99,8 @@ SCENE = Scene(
     id="unsafe-lock",
     title=localized("A lock alone is not safe", "락만으로는 안전하지 않다"),
     text=localized(
-        "If a lock holder hangs until its lease expires, two clients can both believe they hold the lock. A fencing "
-        "token blocks the late write.",
+        "If a client hangs while holding a lock, its lease expires and another client can take the lock. Both then "
+        "believe they hold it. A fencing token blocks the first client's late write.",
         "락을 쥔 쪽이 리스보다 오래 멈추면 락이 둘에게 갑니다. 락의 리비전을 조건으로 쓰면 늦은 쓰기가 거부됩니다.",
     ),
     steps=(

@@ -40,7 +40,7 @@ SCENE = Scene(
             "리더가 죽습니다. 팔로워의 선거 타이머가 줄어드는 동안 쓰기는 기다립니다.",
             leader_losses.VOTES),
         Wait("another member leads in a higher term", _new_leader, 10 * SECOND),
-        say("A follower requests votes. It wins two out of three and becomes leader for a new term.",
+        say("A follower starts an election. It wins two of three votes and leads the new term.",
             "팔로워 하나가 투표를 요청하고, 셋 중 두 표를 얻어 새 임기의 리더가 됩니다.",
             leader_losses.VOTES),
         Wait("the write has succeeded", lambda run: api.create_config_map(run, "patient"), 30 * SECOND),

@@ -82,8 +82,8 @@ SCENE = Scene(
     id="partition",
     title=localized("When the network splits", "네트워크가 분할되면"),
     text=localized(
-        "A leader in the minority steps down, and the majority elects a new one. Once reconnected, the minority "
-        "catches up.",
+        "A leader that is cut off from the majority steps down, and the other members elect a new one. When the "
+        "network recovers, the isolated member catches up.",
         "소수 쪽에 갇힌 리더는 물러나고, 과반 쪽이 새 리더를 선출합니다. 다시 연결되면 소수 쪽이 따라잡습니다.",
     ),
     steps=(

@@ -44,7 +44,7 @@ SCENE = Scene(
         START,
         Do("crash the busiest worker", _crash),
         Wait("ten seconds pass", lambda run: run.kernel.now_ns - run.notes["at_ns"] > 10 * SECOND),
-        say("A worker loses power. While the heartbeat timer counts down, the API still shows its Pod as running.",
+        say("A worker loses power. The heartbeat timer counts down, but the API still shows the Pod as running.",
             "워커 하나의 전원이 꺼집니다. API에는 그 Pod가 아직 실행 중으로 나오고, 타이머가 줄어듭니다.",
             focus.overview(NODE, focus.pods("shop"))),
         Wait("the node is not Ready",

@@ -76,7 +76,7 @@ SCENE = Scene(
         Do("ask it from outside", _ask),
         Wait("it is answered", lambda run: terminal.finished(run, "ask")),
         Expect("by a Pod", lambda run: "Hello" in terminal.output(run, "ask")),
-        say("The load balancer passes a request to a node, whose rules send it straight to a Pod.",
+        say("The load balancer passes a request to a node. The node's rules forward it to a Pod.",
             "로드 밸런서가 요청을 노드로 넘기면, 노드의 규칙이 곧바로 Pod로 보냅니다.",
             focus.picture("service-rules", callers.SERVICE, _entered_node)),
         Do("delete a machine", lambda run: terminal.type_line(run, "delete", "cloud delete worker-4")),

@@ -75,7 +75,7 @@ SCENE = Scene(
         START,
         *_ask("open"),
         Expect("anyone may connect", lambda run: _reached(run, "open") == ["guest", "shop"]),
-        say("Without a policy, any Pod can reach the database, including both shop and guest.",
+        say("Without a policy, any Pod can reach the database. Both client Pods get through.",
             "정책이 없으면 shop도 guest도 데이터베이스에 연결됩니다.", REQUESTS),
         Do("deny everything", lambda run: run.actions.apply([_DENY])),
         Wait("it is enforced", lambda run: _is_enforced(run, 1)),

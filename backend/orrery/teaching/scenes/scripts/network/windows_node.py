@@ -46,7 +46,7 @@ SCENE = Scene(
     id="windows-node",
     title=localized("A Windows node", "윈도우 노드"),
     text=localized(
-        "Workers can run Windows. Because Windows has no iptables, kube-proxy runs in kernelspace mode on those nodes.",
+        "Workers can run Windows. Windows has no iptables, so kube-proxy uses kernelspace mode there instead.",
         "워커 노드에는 윈도우도 쓸 수 있습니다. iptables가 없으므로 그곳의 kube-proxy는 kernelspace 모드입니다.",
     ),
     steps=(

@@ -68,7 +68,7 @@ SCENE = Scene(
              aside=True),
         *seconds_pass(8),
         Expect("there were two notifications", lambda run: len(trace.events(run, AlertsNotified)) == 2),
-        say("The pager does not keep ringing while the alerts fire. The next notification says they are resolved.",
+        say("Ongoing alerts do not keep triggering the pager. The next notification says the alerts are resolved.",
             "알림이 계속되어도 한동안은 다시 통보하지 않습니다. 다음 통보는 해결되었다는 소식입니다.",
             since_begin("metrics", "job:kubelet")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),

@@ -76,7 +76,7 @@ SCENE = Scene(
             focus.picture("runtimes", *_pods("cri-o"), focus.pod("short-name"), "detail:image")),
         Do("crash two daemons", _crash),
         Wait("Docker's container has ended", lambda run: not run.kernel.hosts["worker-3"].processes["dockerd"].alive),
-        say("Two runtimes crash. The container under containerd keeps running, but the one under Docker stops.",
+        say("Two runtimes crash. The containerd container keeps running, but the Docker container stops.",
             "두 런타임이 중단됩니다. containerd의 컨테이너는 계속 실행되지만 Docker의 컨테이너는 함께 멈춥니다.",
             focus.picture("runtimes", *_pods("containerd", "docker"))),
         Do("start them again", _restart),

@@ -97,7 +97,7 @@ SCENE = Scene(
             "노드마다 드라이버가 GPU와 그 메모리 크기를 ResourceSlice로 알립니다.", focus.picture("devices")),
         Do("apply a Deployment whose Pod claims a GPU", _apply_trainer),
         Wait("it runs", _device, MINUTE),
-        say("A Pod claims a GPU with at least 40 GiB. The scheduler allocates one, and that determines the node.",
+        say("A Pod claims a GPU with at least 40 GiB. The scheduler's choice of GPU determines the node.",
             "Pod가 메모리 40GiB 이상인 GPU를 요청합니다. 스케줄러가 GPU를 할당하면 노드도 정해집니다.",
             focus.picture("devices")),
         Do("listen", lambda run: trace.listen(run, DraDevicesChanged)),

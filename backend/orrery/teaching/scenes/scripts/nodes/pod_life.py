@@ -74,8 +74,8 @@ SCENE = Scene(
     id="pod-life",
     title=localized("A Pod's life on its node", "노드에서 Pod의 생애"),
     text=localized(
-        "The kubelet asks containerd to create a sandbox, pull images and start containers. On deletion, the "
-        "containers stop before the sandbox does.",
+        "The kubelet asks containerd to create a sandbox, pull images and start containers. When the Pod is deleted, "
+        "the containers stop before the sandbox does.",
         "kubelet이 containerd에 샌드박스, 이미지, 컨테이너를 차례로 요청합니다. 삭제할 때는 컨테이너, 샌드박스 순으로 "
         "정리합니다.",
     ),

@@ -109,7 +109,7 @@ SCENE = Scene(
         Expect("the other Pod stays", lambda run: state.ready_pods(run, MODEST)),
         Expect("the nodes are Ready", lambda run: all(
             state.node_readiness(run, name) == "True" for name in state.workers(run))),
-        say("The node runs low on memory. Among Pods of equal priority, the one furthest over its request is evicted.",
+        say("The node runs low on memory. Priorities are equal, so the Pod that most exceeds its request is evicted.",
             "노드의 메모리가 부족합니다. 우선순위가 같으면 kubelet은 요청을 가장 많이 초과한 Pod를 축출합니다.",
             focus.picture("resources", focus.noted_host("node"), focus.pod(MODEST), focus.pod(GREEDY),
                           "resource:memory")),

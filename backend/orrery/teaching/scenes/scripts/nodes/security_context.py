@@ -54,7 +54,7 @@ SCENE = Scene(
         *_type("write"),
         Expect("the root is read-only, the volume is not", lambda run: all(
             words in output(run, "write") for words in ("groups=0(root),2000", "Read-only file system", "rwxrws"))),
-        say("With volumes mounted at the two directories it writes to, nginx runs. Everything else stays read-only.",
+        say("nginx runs once we mount volumes for the two directories it needs. Everything else stays read-only.",
             "써야 하는 디렉터리 두 곳에 볼륨을 주면 실행됩니다. 나머지는 여전히 읽기 전용입니다.",
             _inside("files", CAREFUL)),
         say("The kubelet passes the security context to the runtime, which starts the container with those privileges.",

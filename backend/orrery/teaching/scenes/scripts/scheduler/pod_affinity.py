@@ -96,7 +96,7 @@ SCENE = Scene(
         Wait("one is left over", _refused),
         Expect("anti-affinity kept it off",
                lambda run: "didn't match pod anti-affinity rules" in _refused(run)),
-        say("Anti-affinity: these Pods avoid each other. Each node takes one, leaving the last with nowhere to go.",
+        say("Anti-affinity: these Pods avoid each other. Each node takes one Pod, so the last Pod has to wait.",
             "안티어피니티: 서로를 피하는 Pod는 노드마다 하나만 들어갑니다. 남은 하나는 갈 곳이 없습니다.",
             _LONERS),
         Do("delete one", _one_goes),
@@ -112,7 +112,7 @@ SCENE = Scene(
         Expect("the rules of those that run keep it out", lambda run: (
             f"{len(state.workers(run))} node(s) didn't satisfy existing pods anti-affinity rules"
             in _refused(run, "newcomer"))),
-        say("The newcomer has no rules of its own, but the other Pods' rules match its label and keep it out.",
+        say("The new Pod has no rules of its own. It is blocked by other Pods' rules, which match its label.",
             "newcomer에는 규칙이 없습니다. 그러나 레이블이 같아서 기존 Pod의 규칙에 막힙니다.", _LONERS),
     ),
 )

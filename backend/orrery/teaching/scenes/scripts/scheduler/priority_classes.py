@@ -83,7 +83,7 @@ SCENE = Scene(
         Wait("the later one is Ready", lambda run: state.ready_pods(run, LATER), 2 * MINUTE),
         Expect("it was tried first", lambda run: _order(run)[0] == LATER),
         Expect("the first one still waits", lambda run: state.why_pending(run, FIRST)),
-        say("Room opens up for one Pod. It goes to the higher-priority Pod, even though that one arrived later.",
+        say("Room opens up for one Pod. The higher-priority Pod is scheduled first, despite arriving later.",
             "자리가 하나 나자, 나중에 왔어도 우선순위가 높은 Pod가 먼저 배치됩니다.",
             focus.picture("placement", "namespace:default")),
     ),

@@ -85,7 +85,7 @@ SCENE = Scene(
         Wait("it finds no node", _why),
         Expect("the spread forbids the open zone",
                lambda run: "didn't match pod topology spread constraints" in _why(run)),
-        say("One zone is cordoned and loses a Pod. A new Pod must wait, as using the other zone would exceed maxSkew.",
+        say("One zone is cordoned and loses a Pod. The other zone is at the maxSkew limit, so a new Pod must wait.",
             "Pod가 줄어든 존은 cordon되었습니다. 다른 존에 가면 차이가 둘이 되므로 새 Pod는 기다립니다.", _ZONES),
         Do("open the zone", _open),
         Wait("the zones have as many each again",

@@ -92,8 +92,8 @@ SCENE = Scene(
     id="volume-claim",
     title=localized("A volume waiting for its Pod", "Pod를 기다리는 볼륨"),
     text=localized(
-        "The volume is not created until a Pod needs it. It is placed in the chosen node's zone, so any Pod that uses "
-        "it must run there.",
+        "The volume is not created until a Pod needs it. It is created in the same zone as that Pod's node. From then "
+        "on, any Pod that uses the volume must run in that zone.",
         "볼륨은 Pod가 올 때까지 만들어지지 않습니다. 스케줄러가 노드를 고르면 그 존에 만들어지고, Pod가 볼륨을 "
         "따라갑니다.",
     ),

@@ -35,8 +35,8 @@ SCENE = Scene(
     id="admission",
     title=localized("Validation and admission", "검증과 승인 제어"),
     text=localized(
-        "We submit a Pod three times. Validation rejects the first attempt and admission rejects the second. The "
-        "third is stored, with defaults filled in.",
+        "We submit a Pod three times. The first attempt fails validation, and the second is rejected by an admission "
+        "plugin. The third time, the Pod is stored with its defaults filled in.",
         "같은 Pod를 세 번 보냅니다. 검증과 승인이 두 번 거부하고, 마지막에는 빈 필드를 채워 저장합니다.",
     ),
     steps=(

@@ -65,8 +65,8 @@ SCENE = Scene(
     id="admission-webhook",
     title=localized("Admission webhooks", "승인 웹훅"),
     text=localized(
-        "The API server consults your program before storing an object. By default, if the program is down, those "
-        "writes fail.",
+        "The API server consults your program before storing an object. By default, the write fails if your program "
+        "is down.",
         "API 서버가 오브젝트를 저장하기 전에 여러분의 프로그램에 묻습니다. 기본 설정에서는 프로그램이 멈추면 그 "
         "쓰기도 실패합니다.",
     ),
@@ -79,7 +79,7 @@ SCENE = Scene(
         _create("cart", replicas=1),
         Wait("it is answered", lambda run: api.code(run, "cart")),
         Expect("it refuses one replica", lambda run: f"denied the request: {MESSAGE}" in _message(run)),
-        say("The API server sends each new Deployment to a webhook, which rejects any with only one replica.",
+        say("The API server sends each new Deployment to a webhook, which requires more than one replica.",
             "API 서버가 새 Deployment마다 웹훅에 묻습니다. 이 웹훅은 레플리카가 하나면 거부합니다.",
             _stages("mutating admission")),
         _create("shop", replicas=2),
@@ -101,7 +101,7 @@ SCENE = Scene(
              aside=True),
         _create("cart", replicas=1),
         Wait("the write succeeds", lambda run: api.code(run, "cart") == 201),
-        say("Once its configuration is deleted, the webhook is no longer called, so even one replica is accepted.",
+        say("Deleting the webhook's configuration stops the calls. A single-replica Deployment is now accepted.",
             "웹훅 설정을 지우면 웹훅을 호출하지 않으므로, 레플리카가 하나여도 통과합니다.",
             _stages("mutating admission")),
     ),

@@ -55,7 +55,7 @@ SCENE = Scene(
             _chain("cp-2")),
         *_type("cp-3"),
         Expect("AlwaysDeny refuses", lambda run: "Everything is forbidden." in output(run, "cp-3")),
-        say("AlwaysDeny allows nothing. Here it comes last, so it sees only requests that no other authorizer allowed.",
+        say("AlwaysDeny allows nothing. Here it is the last authorizer, so it sees only the requests not yet allowed.",
             "AlwaysDeny는 아무것도 허용하지 않습니다. 여기서는 앞에서 허용되지 않은 요청을 마지막에 받습니다.",
             _chain("cp-3")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),

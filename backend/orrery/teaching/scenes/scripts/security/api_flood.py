@@ -111,7 +111,7 @@ SCENE = Scene(
         Wait("the shop is answered", lambda run: api.code(run, "shop")),
         Expect("it may list Pods", lambda run: api.code(run, "shop") == 200),
         Expect("most of the flood still waits", lambda run: len(_codes(run)) < FLOOD // 2),
-        say("Each client has its own queues, so the shop's later request is served while the crawler is still waiting.",
+        say("Each client has its own queues, so the shop's request is served ahead of the crawler's earlier ones.",
             "shop은 나중에 요청했지만 crawler보다 먼저 응답을 받습니다. 큐가 따로 있기 때문입니다.",
             focus.picture("priority-levels", *USERS, whole=True)),
         Wait("the flood is answered", lambda run: len(_codes(run)) == FLOOD, aside=True),

@@ -70,7 +70,7 @@ SCENE = Scene(
         _ask("june", JUNE),
         Wait("an answer", lambda run: api.code(run, "june")),
         Expect("june may not", lambda run: api.code(run, "june") == 500),
-        say("No authorizer allows june's request, and the last one, a webhook, does not respond. The request fails.",
+        say("No authorizer allows june's request. The last in line is a webhook that is down, so the request fails.",
             "아무도 june을 허용하지 않고, 마지막 순서인 웹훅은 응답이 없습니다. 요청은 실패합니다.",
             _chain("june")),
         Do("start the webhook", _deploy),

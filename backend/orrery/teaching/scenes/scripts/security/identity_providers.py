@@ -101,7 +101,7 @@ SCENE = Scene(
         Wait("both are answered", lambda run: finished(run, "webhook") and finished(run, "wrong")),
         Expect("the webhook knows the badge", lambda run: "lee" in output(run, "webhook")),
         Expect("but not the other", lambda run: "You must be logged in" in output(run, "wrong")),
-        say("Opaque tokens are sent to a webhook to be checked. It recognizes Lee's token, but not the second one.",
+        say("Opaque tokens are checked by a webhook. The webhook accepts Lee's token but rejects a second token.",
             "정보가 없는 토큰은 웹훅에 묻습니다. 웹훅은 Lee의 토큰은 알지만 다른 토큰은 모릅니다.",
             _authentication("lee", "")),
         Do("ask over a proxy", _ask_over_proxy),

@@ -46,7 +46,7 @@ SCENE = Scene(
     id="kubelet-certificate",
     title=localized("A kubelet renews its certificate", "kubelet의 인증서 갱신"),
     text=localized(
-        "Certificates have a limited lifetime. Each kubelet requests a new one before its current one expires.",
+        "Certificates have a limited lifetime. Each kubelet requests a new certificate before the old one expires.",
         "인증서에는 유효 기간이 있습니다. kubelet은 만료되기 전에 스스로 새 인증서를 받습니다.",
     ),
     config=_config,

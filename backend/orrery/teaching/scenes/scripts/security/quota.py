@@ -67,7 +67,7 @@ SCENE = Scene(
         Wait("two Pods run", lambda run: _ready(run) == 2),
         Expect("because of the quota", lambda run: "exceeded quota: share" in _failure(run)),
         Expect("the quota is used up", lambda run: _used(run) == "1"),
-        say("The team wants four Pods with half a CPU each. Two use up the quota, and the others are rejected.",
+        say("The team wants four Pods with half a CPU each. The quota allows two, and the rest are rejected.",
             "CPU 0.5개짜리 Pod 네 개를 원하지만, 두 개로 쿼터가 차서 나머지는 거부됩니다.",
             _USE),
         Do("create a Pod by hand", lambda run: api.send(run, "extra", "POST", PODS.path(TEAM), _extra())),

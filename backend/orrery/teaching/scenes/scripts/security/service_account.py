@@ -42,8 +42,8 @@ SCENE = Scene(
     id="service-account",
     title=localized("A program's permissions", "프로그램의 권한"),
     text=localized(
-        "A ServiceAccount is a program's identity. A Role defines what the program can do, and a RoleBinding connects "
-        "the two.",
+        "A ServiceAccount is a program's identity. A Role lists permissions, and a RoleBinding grants them to the "
+        "ServiceAccount.",
         "ServiceAccount는 프로그램의 신원입니다. Role이 할 수 있는 일을 정하고, RoleBinding이 둘을 연결합니다.",
     ),
     steps=(

@@ -40,8 +40,8 @@ SCENE = Scene(
     id="first-deployment",
     title=localized("The first Deployment", "첫 Deployment"),
     text=localized(
-        "kubectl creates a Deployment. The API server, etcd, the controllers, the scheduler and the kubelets each do "
-        "their part to get its Pods running.",
+        "kubectl creates a Deployment. The API server, etcd, the controllers, the scheduler and the kubelets work "
+        "together to start the Deployment's Pods.",
         "kubectl이 Deployment를 만듭니다. API 서버, etcd, 컨트롤러, 스케줄러, kubelet이 차례로 움직여 Pod가 "
         "실행됩니다.",
     ),

@@ -89,7 +89,8 @@ SCENE = Scene(
     id="pod-creation",
     title=localized("How a Pod is created: sixteen messages", "Pod가 만들어지기까지: 16단계"),
     text=localized(
-        "We follow the main messages one by one, from kubectl's request until the Running status is stored in etcd.",
+        "We follow the main messages one by one. They start with kubectl's request and end when the Running status is "
+        "stored in etcd.",
         "kubectl의 요청부터 etcd에 Running이 저장될 때까지 주요 메시지를 하나씩 확인합니다.",
     ),
     steps=(

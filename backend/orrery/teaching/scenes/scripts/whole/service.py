@@ -131,7 +131,7 @@ SCENE = Scene(
             focus.applications(FRONT)),
         Do("open it to the outside", _open),
         Wait("it is in every node's rules", _is_open, 30 * SECOND),
-        say("With a NodePort and an external IP, every node accepts traffic sent to that port or address.",
+        say("The Service gets a NodePort and an external IP. Every node now accepts traffic for both.",
             "NodePort와 외부 IP를 지정하면 모든 노드가 같은 포트를 열고 그 주소도 받습니다.", ON_ALL_NODES),
     ),
 )
