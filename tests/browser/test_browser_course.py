@@ -156,7 +156,7 @@ def test_a_learner_is_led_out_of_a_container_and_back_from_a_deleted_pod(stage: 
         stage.part("terminal-note").filter(has_text=said).get_by_role("button", name="Back to cp-1").click()
         stage.part("terminal-tab").filter(has_text="cp-1").wait_for()
     type_line(stage, "kubectl delete pod shop")
-    stage.expect(lambda: "The Pod shop no longer exists" in stage.shown("step-damage"))
+    stage.expect(lambda: "The Pod shop has been deleted" in stage.shown("step-damage"))
     assert stage.violations() == []
     page.reload()
     stage.expect(lambda: all(each in stage.shown("terminal") for each in ('pod "shop" deleted', "was reloaded")))

@@ -113,7 +113,7 @@ def test_a_task_is_not_done_without_its_service_and_one_step_back_finishes_the_c
     learner = Learner("services").reach("unlabel")
     assert learner.checks == 0
     learner.type("kubectl delete svc shop")
-    assert learner.step.damage.text.en == "The Service `shop` no longer exists. Step 6 will not work as written."
+    assert learner.step.damage.text.en == "The Service `shop` has been deleted. Step 6 will not work as written."
     learner.type(learner.run.attempt.current.solution[0])
     learner.wait(20, lambda: learner.step.may_skip)
     assert (learner.step.state, learner.step.then, learner.step.prediction.right) == ("working", None, None)
@@ -127,9 +127,9 @@ def test_a_task_is_not_done_without_its_service_and_one_step_back_finishes_the_c
 
 
 @pytest.mark.parametrize(("chapter", "step", "line", "said"), [
-    ("resources", "request", "rm report.yaml shop.yaml", "The file `report.yaml` no longer exists. Step 4 will"),
+    ("resources", "request", "rm report.yaml shop.yaml", "The file `report.yaml` is missing. Step 4 will"),
     *(pytest.param(*each, marks=pytest.mark.long) for each in (
-        ("pods", "inside", "kubectl delete pod shop", "The Pod `shop` no longer exists. This step will"),
+        ("pods", "inside", "kubectl delete pod shop", "The Pod `shop` has been deleted. This step will"),
         ("pods", "run", "ssh worker-1 poweroff; ssh worker-2 systemctl stop kubelet",
          "The machine `worker-1` is down. `kubelet` is not running on `worker-2`."),
         ("pods", "nodes", "kubectl create quota none --hard=pods=0", "The ResourceQuota `none` is not expected"),
@@ -152,9 +152,20 @@ def test_an_own_chapter_reports_only_what_going_back_would_repair(forks, monkeyp
     learner.type("kubectl create configmap b")
     assert (learner.step.damage, learner.checks) == (None, int(forks))
     learner.type("kubectl delete configmap a")
-    assert learner.step.damage.text.en.startswith("The ConfigMap `a` no longer exists. Step 2")
+    assert learner.step.damage.text.en.startswith("The ConfigMap `a` has been deleted. Step 2")
     learner.type("kubectl create configmap a")
     assert learner.step.damage is None
+
+
+def test_nothing_is_blamed_on_a_typo_before_the_check_and_a_finished_task_disproves_the_damage():
+    learner = Learner(*read(OWN).lesson.exercises.values()).reach("read")
+    for line in ("kubectl delete cm a", "kubectl get cm a"):
+        learner.terminal.run(line)
+    assert (learner.step.is_checking, learner.step.remark) == (True, None)
+    learner.wait(2)
+    assert learner.step.damage and not learner.step.is_checking
+    learner.terminal.run("kubectl get cm")
+    assert (learner.step.state, learner.step.damage) == ("done", None)
 
 
 def test_a_solution_may_use_a_variable_from_an_earlier_step():
@@ -205,7 +216,7 @@ def test_a_chapter_can_be_finished_after_deletions_before_random_steps(name):
             for line in chance.sample(lines, len(lines)):  # until one was needed
                 learner.type(line)
                 if learner.step.damage:
-                    assert "no longer exists" in learner.step.damage.text.en, (learner.step.step, line)
+                    assert re.search("been deleted|is missing", learner.step.damage.text.en), (learner.step.step, line)
                     break
         returns += learner.take_step()
         assert returns <= count

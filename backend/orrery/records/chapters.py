@@ -24,6 +24,7 @@ class ChapterDamage(Model):
     """Why the rest of a chapter no longer works, and the last step at whose start it did."""
     text: Words
     is_loss: bool               # something is gone, and not just different
+    fails_at: int
     back_to: int
     back_ns: int
 
@@ -52,7 +53,8 @@ class ChapterStepRecord(Model):
     remark: Words | None        # answers a mistake
     then: Words | None
     damage: ChapterDamage | None = None
-    may_skip: bool = False      # the task's condition is met, but with the damage it is not shown as done
+    is_checking: bool = False   # something has gone, or changed since the damage was found; the result is pending
+    may_skip: bool = False      # the task's condition is met, but it is not shown as done
 
 
 class RelatedObject(Model):

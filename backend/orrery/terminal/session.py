@@ -141,6 +141,8 @@ class TerminalSession:
         else:
             self._print(f"-bash: {MAX_TYPED} lines are already waiting; this one was dropped\n")
         if self.kind == "reading":
+            if self.command is not None and self.command.output[-1:] not in ("", "\n"):
+                self.command.note_output("\n")  # Enter has ended the line of its prompt
             self._prompt("busy")
 
     def interrupt(self) -> None:

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 270a1216f200f892d429add44e587ef64d82516fa7b3922e8e9ddfaa987b9ab5
+// schema sha256 a0d9fe1597275ab9da4ded9fdb378e50e51b261210bdef618a53d37596b91c88
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2663,6 +2663,7 @@ export interface ChapterStepRecord {
   hides_waits: boolean;
   hints: Words[];
   id: string;
+  is_checking: boolean;
   may_skip: boolean;
   next_hint_solves: boolean;
   number: number;
@@ -2687,6 +2688,7 @@ export interface ChapterStepRecord {
 export interface ChapterDamage {
   back_ns: number;
   back_to: number;
+  fails_at: number;
   is_loss: boolean;
   text: Words;
 }

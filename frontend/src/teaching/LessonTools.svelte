@@ -52,4 +52,9 @@
     padding: var(--space-8);
     border-radius: var(--radius);
   }
+
+  /* The label of a fresh cluster sits on the strip's edge. */
+  :global(.switched) ~ .floating {
+    margin-bottom: var(--space-16);
+  }
 </style>

@@ -68,8 +68,8 @@ def _lost(thing: str) -> str:
             program=program, host=host,
         )
     if thing.startswith(FILE):
-        return localized("The file `{name}` no longer exists.", "`{name}` 파일이 없어졌습니다.", name=_name(thing))
-    return localized("{thing} no longer exists.", "{thing}가 없어졌습니다.", thing=_subject(thing))
+        return localized("The file `{name}` is missing.", "`{name}` 파일이 없어졌습니다.", name=_name(thing))
+    return localized("{thing} has been deleted.", "{thing}가 삭제되었습니다.", thing=_subject(thing))
 
 
 def _added(thing: str) -> str:

@@ -30,6 +30,7 @@ class StepProgress:
         self.step, self._observer, self.began_ns, self._asks_next = step, observer, run.kernel.now_ns, asks_next
         self._home_files, self._placeholders = run.terminal.home_files, placeholders.shown_in(step)
         self.damage: ChapterDamage | None = None
+        self.is_checking = False
         self.number: int = before.number + 1 if before else 0
         self.show: TaskPicture | None = step.show or (before.show if before else None)
         self.details: tuple[PodDetail, ...] = before.details if before and step.details is None else step.details or ()
@@ -76,12 +77,14 @@ class StepProgress:
         return next((at for at, each in enumerate(mistakes) if self._is_true(each.when)), None)
 
     def record(self) -> ChapterStepRecord:
-        if self.damage is None:
+        if self.damage is None and not self.is_checking:
             return self._done or self._record(self.state)
         is_withheld = self.state == "done" and self.step.task is not None
         shown = self._record("working" if is_withheld else self.state)
-        remark = None if self.damage.is_loss else shown.remark
-        return shown.model_copy(update={"damage": self.damage, "may_skip": self.state == "done", "remark": remark})
+        remark = None if self.damage is None or self.damage.is_loss else shown.remark
+        return shown.model_copy(update={
+            "damage": self.damage, "is_checking": self.is_checking, "may_skip": self.state == "done", "remark": remark,
+        })
 
     def _record(self, state: StepState) -> ChapterStepRecord:
         step, has_task = self.step, state in ("working", "done")
@@ -113,15 +116,13 @@ class StepProgress:
     def _remark(self) -> Words | None:
         if self.error is not None:
             return not_checked(self.error)
-        if self.state != "working":
-            return None
         last, shown = self.commands[-1] if self.commands else None, self._placeholders
         left = placeholders.left_in_files(self._home_files(), shown) if last is not None else None
         if left or (last is not None and (left := placeholders.left_in_line(last.line, shown))):
             return left
         if (own := self.own_mistake()) is not None:
             return self._filled(self.step.mistakes[own].say)
-        return answer_to(last.line, last.status, last.output) if last is not None else None
+        return answer_to(last.line, last.status, last.output) if last and self.state == "working" else None
 
     def _is_true(self, condition: str) -> bool:
         try:

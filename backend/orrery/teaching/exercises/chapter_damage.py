@@ -54,7 +54,7 @@ def damage_of(run: ExerciseRun) -> ChapterDamage | None:
     causes = causes or [_unnamed_cause(improvised.get(back.number, ""))]
     return ChapterDamage(
         text=words(*causes, _effect(now.reached, step.number)), is_loss=bool(losses(present, intact)),
-        back_to=back.number, back_ns=back.began_ns,
+        fails_at=now.reached, back_to=back.number, back_ns=back.began_ns,
     )
 
 

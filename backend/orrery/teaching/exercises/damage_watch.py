@@ -36,12 +36,12 @@ class DamageWatch:
         self._run, self._actions, self._current, self._within_ns = run, actions, current, within_ns
         self.damage: ChapterDamage | None = None
         self.improvised: dict[int, str] = {}
-        self.session = self.reasons = self._checked = self._reason_ns = self._urgent = 0
+        self.session = self.reasons = self._checked = self._reason_ns = self._urgent = self._lost = 0
         self._waits_since_ns: int | None = None
         self._suggested: dict[int, str] = {}  # the step's own commands that were typed, by their time
         self._position = (-1, "")
-        self._things = frozenset[str]()  # machines and files, when the position last changed
-        self._moved_ns = 0
+        self._things = frozenset[str]()  # machines and files, at the last check or change of position
+        self._listed_ns = 0
         actions.on_action.append(self._on_action)
         run.kernel.trace.subscribe(self._on_event)
 
@@ -50,27 +50,44 @@ class DamageWatch:
         has_reason = (self.reasons if is_cheap or self.damage else self._urgent) > self._checked
         return has_reason and self._run.kernel.now_ns - self._reason_ns >= QUIET_NS
 
+    @property
+    def is_checking(self) -> bool:
+        """Whether the student should wait for the next result."""
+        return (self.reasons if self.damage else self._lost) > self._checked
+
     def take(self, report: DamageReport) -> None:
         self._checked, self.damage = report.reasons, report.damage
+        if self._checked == self.reasons:
+            self._forget_losses()
+        self._drop_if_disproved()
+
+    def _drop_if_disproved(self) -> None:
+        step = self._current()
+        if self.damage is not None and step.number + (step.state == "done") > self.damage.fails_at:
+            self.damage = None
 
     def update(self) -> None:
         step, now_ns = self._current(), self._run.kernel.now_ns
         if self._position != (step.number, step.state):
-            self._position, self._moved_ns = (step.number, step.state), now_ns
-            self._things = frozenset(inventory_of(self._run, ()))
+            self._position = (step.number, step.state)
+            self._forget_losses()
             only_waits = step.state == "preparing" or (step.state == "working" and not step.step.commands)
             self._waits_since_ns = now_ns if only_waits else None
             if self.damage is not None:
-                self._add_reason()
+                self._add_reason(is_urgent=True)
+                self._drop_if_disproved()
         patience_ns = PATIENCE_NS if self.improvised else self._within_ns
         if self._waits_since_ns is not None and now_ns - self._waits_since_ns >= patience_ns:
             self._waits_since_ns = None
             self._add_reason(is_urgent=True)
-        if self.reasons > max(self._checked, self._urgent) and self._has_lost_something():
-            self._urgent = self.reasons
+        if self.reasons > max(self._checked, self._lost) and self._has_lost_something():
+            self._urgent = self._lost = self.reasons
+
+    def _forget_losses(self) -> None:
+        self._things, self._listed_ns = frozenset(inventory_of(self._run, ())), self._run.kernel.now_ns
 
     def _has_lost_something(self) -> bool:
-        has_deleted = self._actions.deleted_ns > self._moved_ns and self._run.kernel.now_ns > self._reason_ns + QUIET_NS
+        has_deleted = self._actions.deleted_ns > self._listed_ns
         return has_deleted or not self._things.issubset(inventory_of(self._run, ()))
 
     def note_command(self, command: TypedCommand) -> None:

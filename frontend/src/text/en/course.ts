@@ -14,7 +14,7 @@ export const course = {
   'pager.search': 'Search',
   'pager.none': 'Not found',
   'pager.cut': 'Only the first million characters are shown.',
-  'pager.keys': 'Space/b: next/previous page · n/N: next/previous match · q: quit',
+  'pager.keys': 'Space, b: scroll · n, N: find · q: quit',
   'editor.quitFirst': 'Quit the editor before you enter a command.',
   'terminal.undone': 'The cluster and the files have been rolled back. This terminal is unchanged.',
   'course.map': 'Course map',
@@ -76,4 +76,6 @@ export const course = {
   'course.terminal.running': 'The last command is still running. Wait for it, or press Ctrl-C to stop it.',
   'course.terminal.back': 'Back to {home}',
   'terminal.rewound': 'The cluster and the files have been reset. This is a new shell.',
+  'course.checking': 'Checking your last change …',
+  'course.terminal.directory': 'You have left your home directory, where this chapter started. Type `cd` to return.',
 } as const;

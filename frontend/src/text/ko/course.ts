@@ -14,7 +14,7 @@ export const course = {
   'pager.search': '검색',
   'pager.none': '찾지 못함',
   'pager.cut': '처음 100만 자만 표시합니다.',
-  'pager.keys': 'Space, b: 넘기기 · n, N: 다음 결과 · q: 종료',
+  'pager.keys': 'Space, b: 페이지 이동 · n, N: 찾기 · q: 종료',
   'editor.quitFirst': '명령을 입력하려면 먼저 편집기를 종료하세요.',
   'terminal.undone': '클러스터와 파일을 되돌렸습니다. 이 터미널의 상태는 그대로입니다.',
   'course.map': '코스 지도',
@@ -76,4 +76,6 @@ export const course = {
   'course.terminal.running': '앞의 명령이 아직 실행 중입니다. 기다리거나 Ctrl-C로 중지하세요.',
   'course.terminal.back': '{home}에 돌아가기',
   'terminal.rewound': '클러스터와 파일을 되돌렸고 새 셸이 열렸습니다.',
+  'course.checking': '마지막 변경을 확인하는 중 …',
+  'course.terminal.directory': '이 장을 시작한 홈 디렉터리를 벗어났습니다. `cd`로 돌아갈 수 있습니다.',
 } as const;

@@ -114,7 +114,7 @@
   {/if}
 </article>
 {#if isOwn && current.damage && !isPassed}<div class="pad-8 rigid">
-    <Damage exercise={record.exercise} damage={current.damage} at={current.number} />
+    <Damage exercise={record.exercise} step={current} />
   </div>{/if}
 <footer class="flex gap-8 pad-6-8 line-top rigid">
   <button
@@ -140,7 +140,7 @@
   {#if step}
     <button
       class="button push-end next"
-      class:primary={!current.damage}
+      class:primary={!current.damage && !current.is_checking}
       disabled={at === reached && (!acts || (step.state !== 'done' && !step.may_skip) || exercise.moving)}
       data-testid="step-next"
       onclick={() => (at < reached ? (at += 1) : ask('next'))}

@@ -6,15 +6,20 @@
   import { attempts } from '../exercises/attempts.svelte';
   import Marked from '../exercises/Marked.svelte';
 
-  const { exercise, damage, at }: { exercise: string; damage: NonNullable<ChapterStepRecord['damage']>; at: number } =
-    $props();
+  const { exercise, step }: { exercise: string; step: ChapterStepRecord } = $props();
 </script>
 
-<div class="notice grid gap-8 one-column rigid" style:--hue="var(--amber)" role="status" data-testid="step-damage">
-  <p class="keep-words leading-wide"><Marked text={damage.text} /> {t('course.repairOrReturn')}</p>
-  <button class="button primary" onclick={() => attempts.repeatFrom(exercise, damage.back_ns)}>
-    <Icon name="undo" size={1.1} />{t(damage.back_to === at ? 'course.repeat' : 'course.backTo', {
-      number: damage.back_to + 1,
-    })}
-  </button>
-</div>
+{#if step.damage}
+  {@const { damage } = step}
+  <div class="notice grid gap-8 one-column rigid" style:--hue="var(--amber)" role="status" data-testid="step-damage">
+    <p class="keep-words leading-wide">
+      <Marked text={damage.text} />
+      {t(step.is_checking ? 'course.checking' : 'course.repairOrReturn')}
+    </p>
+    <button class="button primary" onclick={() => attempts.repeatFrom(exercise, damage.back_ns)}>
+      <Icon name="undo" size={1.1} />{t(damage.back_to === step.number ? 'course.repeat' : 'course.backTo', {
+        number: damage.back_to + 1,
+      })}
+    </button>
+  </div>
+{/if}

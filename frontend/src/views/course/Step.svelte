@@ -67,15 +67,16 @@
         <Commands lines={step.solution} />
       </div>
     {/if}
-    {#if step.remark}<div
-        class="notice grid gap-4 one-column"
-        style:--hue="var(--amber)"
-        data-testid="step-remark"
-        data-newest
-      >
-        <Paragraphs text={step.remark} />
-      </div>{/if}
   {/if}
+  {#if step.remark}<div
+      class="notice grid gap-4 one-column"
+      style:--hue="var(--amber)"
+      data-testid="step-remark"
+      data-newest
+    >
+      <Paragraphs text={step.remark} />
+    </div>{/if}
+  {#if step.is_checking && !step.damage}<p class="muted" data-testid="step-checking">{t('course.checking')}</p>{/if}
 </div>
 
 <style>

@@ -103,7 +103,7 @@
   }
 
   .undo {
-    max-width: min(24rem, 55vw);
+    max-width: min(18rem, 55vw);
     overflow: hidden;
   }
 </style>

@@ -46,6 +46,7 @@ export class Shell {
   host = $state('');
   machine = $state('');
   firstMachine = $state('');
+  isAtHome = $state(true);
   command = $state('');
   hasTypedAhead = $state(false);
   /** The file that vi or nano shows in the place of the terminal's text. */
@@ -332,7 +333,7 @@ export class Shell {
     this.screen.stopFilling();
     const host = /^\w+@([^:]+):/.exec(text)?.[1];
     if (host) this.host = host;
-    if (host && kind === 'ready') [this.machine, this.firstMachine] = [host, this.firstMachine || host];
+    if (host && kind === 'ready') [this.machine, this.firstMachine, this.isAtHome] = [host, this.firstMachine || host, text.endsWith(':~# ')];
     this.hasTypedAhead = false;
     this.screen.ask(text, kind === 'reading');
     this.next();

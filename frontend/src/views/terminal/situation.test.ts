@@ -1,7 +1,14 @@
 import { expect, it } from 'vitest';
 import { situationOf } from './situation';
 
-const AT_HOME = { kind: 'ready', machine: 'cp-1', firstMachine: 'cp-1', command: '', hasTypedAhead: false };
+const AT_HOME = {
+  kind: 'ready',
+  machine: 'cp-1',
+  firstMachine: 'cp-1',
+  isAtHome: true,
+  command: '',
+  hasTypedAhead: false,
+};
 
 it.each([
   [{ command: 'kubectl exec -it shop -- bash' }, null],
@@ -12,6 +19,7 @@ it.each([
   [{ kind: 'busy' }, null],
   [{ kind: 'busy', hasTypedAhead: true }, 'running'],
   [{ machine: 'worker-1' }, 'host'],
+  [{ isAtHome: false }, 'directory'],
 ])('%o is the situation %s', (state, situation) => {
   expect(situationOf({ ...AT_HOME, ...state })).toBe(situation);
 });

@@ -12,21 +12,16 @@ const shown = (text: string, columns: number) =>
     .split('\n')
     .flatMap((line) => line.match(new RegExp(`.{1,${columns}}`, 'g')) ?? [])
     .map((row) => row.trimEnd());
-const LONG = TABLE + TABLE.replace(/.*\n/, '').repeat(3);
+const ROWS = TABLE.replace(/.*\n/, '');
 
-it('cuts a short table into bands on a phone, each with the names', () => {
+it('keeps the cells of a row under its name on a phone', () => {
   expect(withFoldedRows(`${TABLE}\nmore\n`, 41, true).split('\n')).toEqual([
-    'NAME                    READY',
-    'shop-5d4f8b9c7f-abcde   0/1',
-    'shop-5d4f8b9c7f-fghij   1/1',
-    '',
-    'NAME                    STATUS',
-    'shop-5d4f8b9c7f-abcde   ContainerCreating',
-    'shop-5d4f8b9c7f-fghij   Running',
-    '',
-    'NAME                    RESTARTS     AGE',
-    'shop-5d4f8b9c7f-abcde   2 (5s ago)   12s',
-    'shop-5d4f8b9c7f-fghij   0            3m2s',
+    'shop-5d4f8b9c7f-abcde',
+    '  READY: 0/1  STATUS: ContainerCreating',
+    '  RESTARTS: 2 (5s ago)  AGE: 12s',
+    'shop-5d4f8b9c7f-fghij',
+    '  READY: 1/1  STATUS: Running',
+    '  RESTARTS: 0  AGE: 3m2s',
     '',
     'more',
     '',
@@ -35,10 +30,8 @@ it('cuts a short table into bands on a phone, each with the names', () => {
   expect(withFoldedRows(followed, 41, true).split(/\s+/)).toEqual(followed.split(/\s+/));
 });
 
-it('wraps all rows of a longer table between the same cells', () => {
-  expect(shown(withFoldedRows(LONG, 41, true), 41).slice(0, 6)).toEqual([
-    'NAME                    READY',
-    '  STATUS              RESTARTS     AGE',
+it('wraps rows without headings between the same cells', () => {
+  expect(shown(withFoldedRows(ROWS, 41, true), 41)).toEqual([
     'shop-5d4f8b9c7f-abcde   0/1',
     '  ContainerCreating   2 (5s ago)   12s',
     'shop-5d4f8b9c7f-fghij   1/1',
@@ -48,12 +41,9 @@ it('wraps all rows of a longer table between the same cells', () => {
 
 it('cuts and joins no word at any width', () => {
   for (let columns = 24; columns < 80; columns++) {
-    const text = withFoldedRows(LONG, columns, true);
-    expect(shown(text, columns).join(' ').split(/ +/)).toEqual(LONG.trim().split(/\s+/));
-    expect(text.split(/\s+/)).toEqual(LONG.split(/\s+/));
-    const banded = shown(withFoldedRows(TABLE, columns, true), columns).join(' ');
-    expect(new Set(banded.split(/ +/))).toEqual(new Set(TABLE.trim().split(/\s+/)));
-    expect(banded).toMatch(/fghij +(1\/1 +)?Running/);
+    const text = withFoldedRows(ROWS, columns, true);
+    expect(shown(text, columns).join(' ').split(/ +/)).toEqual(ROWS.trim().split(/\s+/));
+    expect(text.split(/\s+/)).toEqual(ROWS.split(/\s+/));
   }
 });
 

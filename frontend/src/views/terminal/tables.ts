@@ -4,9 +4,6 @@ const GAP = 3;
 const INDENT = '  ';
 /** A phone's terminal has fewer columns. */
 const NARROW = 60;
-/** A larger table would scroll out of sight, so its rows wrap instead. */
-const MOST_BANDED_ROWS = 6;
-const MOST_BANDS = 4;
 const TABLE = /^NAME(?:SPACE)?(?: {3,}[A-Z][-A-Z()/]*(?: [A-Z]+)?)+\n(?:[ -~]+\n)+/gm;
 const CELL = /^ +|\S+(?: {1,2}\S+)* */g;
 const isRow = (line: string) => /^[ -~]*$/.test(line) && line.trim().split(/ {3,}/).length > 2;
@@ -24,33 +21,36 @@ function folded(line: string, columns: number): string {
   return text;
 }
 
-/** The columns that fit, with their headings; then the next ones below them. Each band repeats the names. */
-function inBands(table: string, columns: number): string {
+/** Prints each row as its name, followed by its other cells with their headings. */
+function asEntries(table: string, columns: number): string {
   const rows = table.trimEnd().split('\n');
   const starts = [...rows[0]!.matchAll(/(?<=^| {3})\S/g)].map(({ index }) => index);
-  if (
-    rows.length > MOST_BANDED_ROWS + 1 ||
-    !rows.every((row) => starts.every((start) => start === 0 || (row[start - 1] ?? ' ') === ' '))
-  )
-    return table;
-  const named = table.startsWith('NAMESPACE') ? 2 : 1;
-  const part = (from: number, to: number) =>
-    rows.map((row) => (row.slice(0, starts[named]) + row.slice(starts[from], starts[to])).trimEnd());
-  const fits = (band: string[]) => band.every((row) => row.length <= columns);
-  const bands: string[][] = [];
-  for (let from = named, to = named + 1; to <= starts.length; to++) {
-    if (to < starts.length && fits(part(from, to + 1))) continue;
-    bands.push(part(from, to));
-    from = to;
-  }
-  if (bands.length === 0 || bands.length > MOST_BANDS || !bands.every(fits)) return table;
-  return bands.map((band) => `${band.join('\n')}\n`).join('\n');
+  const isAligned = rows.every((row) => starts.every((start) => (row[start - 1] ?? ' ') === ' '));
+  if (!isAligned || rows.every((row) => row.length <= columns)) return table;
+  const [headings = [], ...entries] = rows.map((row) =>
+    starts.map((start, at) => row.slice(start, starts[at + 1]).trim()),
+  );
+  const name = Math.max(0, headings.indexOf('NAME'));
+  const lines = entries.flatMap((cells) => {
+    const fields = cells.flatMap((cell, at) => (at === name || !cell ? [] : `${INDENT}${headings[at]}: ${cell}`));
+    return [cells[name], ...packed(fields, columns)];
+  });
+  return `${lines.join('\n')}\n`;
 }
 
-/** Lets such rows wrap between their cells, or on a phone cuts a short table into bands. Only whole lines are changed. */
+function packed(fields: string[], columns: number): string[] {
+  const lines: string[] = [];
+  for (const field of fields) {
+    if (lines.length > 0 && lines.at(-1)!.length + field.length <= columns) lines[lines.length - 1] += field;
+    else lines.push(field);
+  }
+  return lines;
+}
+
+/** Lets such rows wrap between their cells, or on a phone turns them into entries. Only whole lines are changed. */
 export function withFoldedRows(output: string, columns: number, atLineStart: boolean): string {
-  const banded = columns < NARROW && atLineStart ? output.replace(TABLE, (table) => inBands(table, columns)) : output;
-  return banded
+  const listed = columns < NARROW && atLineStart ? output.replace(TABLE, (table) => asEntries(table, columns)) : output;
+  return listed
     .split('\n')
     .map((line, index, all) =>
       line.length > columns && (index > 0 || atLineStart) && index < all.length - 1 && isRow(line)

@@ -103,7 +103,7 @@ steps:
     task: {en: Check the value inside a container., ko: 컨테이너 안에서 값을 확인하세요.}
     type: [kubectl exec deployment/shop -- printenv CURRENCY]
     until: printed.matches('(?m)^(CURRENCY=)?EUR')
-    accepts: [["kubectl exec ${{ apps.shop.pods[0] }} -- env"]]
+    accepts: [["kubectl exec ${{ apps.shop.pods[0] }} -- env"], [kubectl exec -it deploy/shop -- sh, printenv CURRENCY]]
   - id: change
     say: {en: The shop is moving to Korea., ko: 쇼핑몰이 한국으로 옮겨 갑니다.}
     question:
