@@ -135,6 +135,7 @@ def test_a_task_is_not_done_without_its_service_and_one_step_back_finishes_the_c
         ("pods", "nodes", "kubectl create quota none --hard=pods=0", "The ResourceQuota `none` is not expected"),
         ("pods", "list", "kubectl exec -it shop -- sh\nrm -r /usr/share/nginx", "because of `rm -r /usr/share/nginx`"),
         ("services", "labels", "kubectl scale deploy shop --replicas=0", "The Deployment `shop` is not in the state"),
+        ("yaml", "file", "kubectl config set-context --current --namespace=x", "The file `.kube/config` is not"),
         ("yaml", "file", "echo > shop.yaml", "The file `shop.yaml` is not in the state"),
     )),
 ])

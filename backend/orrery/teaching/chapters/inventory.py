@@ -12,6 +12,7 @@ Inventory = dict[str, dict[str, Any]]  # by "KIND NAME", with the values that a 
 ObjectKey = tuple[str, ...]  # resource, namespace and name
 FILE, MACHINE, PROGRAM = "file", "machine", "program"
 MOST_NAMED = 3
+_SETTINGS = (f"{FILE} .kube/config", f"{FILE} .bashrc")  # they affect commands that do not mention them
 _PROGRAMS = ("kubelet", "containerd", "etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")
 
 
@@ -43,15 +44,20 @@ def losses(now: Inventory, intact: Sequence[Inventory]) -> list[str]:
 def differences(now: Inventory, intact: Sequence[Inventory], later_steps: str) -> list[str]:
     """Returns a sentence for each main difference. What the text of the `later_steps` mentions comes first."""
     found = list(_differences(now, intact))
-    needed = [text for thing, text in found if not thing.startswith(FILE) or _name(thing) in later_steps]
+    needed = [text for thing, text in found if not _is_document(thing) or _name(thing) in later_steps]
     added = [thing for thing in now if thing[0].isupper() and not any(thing in each for each in intact)]
     return (needed or [text for _, text in found] or list(map(_added, added)))[:MOST_NAMED]
+
+
+def _is_document(thing: str) -> bool:
+    return thing.startswith(FILE) and not thing.startswith(_SETTINGS)
 
 
 def _differences(now: Inventory, intact: Sequence[Inventory]) -> Iterator[tuple[str, str]]:
     yield from ((thing, _lost(thing)) for thing in losses(now, intact))
     for thing, values in now.items():
-        if (expected := [each[thing] for each in intact if thing in each]) and values not in expected:
+        expected = [each[thing] for each in intact if thing in each]
+        if (expected or thing.startswith(_SETTINGS)) and values not in expected:
             yield thing, localized(
                 "{thing} is not in the state that this chapter expects.",
                 "{thing}의 내용이 이 장에서 예상한 것과 다릅니다.", thing=_subject(thing),

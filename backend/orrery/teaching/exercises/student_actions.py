@@ -75,7 +75,7 @@ class StudentActions:
             self._latest = StudentAction(t_ns=t_ns, text="")
         elif kind in _DIRECT:
             words = (payload.get("name", kind), *payload.get("arguments", {}).values())
-            self._keep(self._count(StudentAction(t_ns=t_ns, text=" ".join(map(str, words))[:LONGEST])))
+            self._keep(self._count(StudentAction(t_ns=t_ns, text=" ".join(map(_plain, words))[:LONGEST])))
 
     def _on_object(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
         if (stored := after or before) is not None:
@@ -143,6 +143,13 @@ class StudentActions:
         if not any(action is each for each in self.kept):
             self.kept = deque(sorted((*self.kept, action), key=lambda each: each.t_ns), KEPT)
         self._tell(action)
+
+
+def _plain(value: object) -> str:
+    """Writes a list as a,b and a list of lists as a,b | c."""
+    if not isinstance(value, list | tuple):
+        return str(value)
+    return (" | " if any(isinstance(each, list | tuple) for each in value) else ",").join(map(_plain, value))
 
 
 def _is_write(event: RequestAudited) -> bool:

@@ -78,4 +78,5 @@ export const course = {
   'terminal.rewound': 'The cluster and the files have been reset. This is a new shell.',
   'course.checking': 'Checking your last change …',
   'course.terminal.directory': 'You have left your home directory, where this chapter started. Type `cd` to return.',
+  'course.returning': 'Going back …',
 } as const;

@@ -78,4 +78,5 @@ export const course = {
   'terminal.rewound': '클러스터와 파일을 되돌렸고 새 셸이 열렸습니다.',
   'course.checking': '마지막 변경을 확인하는 중 …',
   'course.terminal.directory': '이 장을 시작한 홈 디렉터리를 벗어났습니다. `cd`로 돌아갈 수 있습니다.',
+  'course.returning': '되돌아가는 중 …',
 } as const;

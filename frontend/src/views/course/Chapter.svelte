@@ -100,7 +100,7 @@
           data-testid="step-restart"
           onclick={() => attempts.repeatFrom(record.exercise, current.began_ns)}
         >
-          {t('course.repeat')}
+          {t(exercise.moving ? 'course.returning' : 'course.repeat')}
         </button>
       </p>
     {/if}
@@ -114,7 +114,7 @@
   {/if}
 </article>
 {#if isOwn && current.damage && !isPassed}<div class="pad-8 rigid">
-    <Damage exercise={record.exercise} step={current} />
+    <Damage chapter={record.exercise} step={current} />
   </div>{/if}
 <footer class="flex gap-8 pad-6-8 line-top rigid">
   <button

@@ -122,7 +122,7 @@
       {/snippet}
       {#snippet notes()}
         {#if ended}<ExamOver exam={ended} />{:else if record.state === 'copy'}<CopyBanner {record} />{:else if isOwn}<Setback {record} />{/if}
-        {#if settings.phone && workspace.area !== 'task' && step?.damage && isOwn}<Damage exercise={id} {step} />
+        {#if settings.phone && workspace.area !== 'task' && step?.damage && isOwn}<Damage chapter={id} {step} />
         {:else if settings.phone && workspace.area !== 'task' && step?.task && !isPassed}
           <button class="notice aligned gap-8 text-start rigid" style:--hue="var(--{step.state === 'done' ? 'ok' : step.remark ? 'amber' : 'brass'})" data-testid="step-line" onclick={() => (workspace.area = 'task')}>
             {#if step.state === 'done'}<Icon name="tick" tone="ok" /><b>{t('course.readOn')}</b>{:else}<span class="min-w-0 keep-words"><Marked text={step.remark ?? step.task} /></span>{/if}

@@ -307,7 +307,7 @@ export class Shell {
 
   /** Says that a new session has begun: once until the next command. */
   private announceMove(): void {
-    if (!this.moved) this.screen.note(t(exercise.moving ? 'terminal.rewound' : 'terminal.moved'), true);
+    if (!this.moved) this.screen.note(t(exercise.moving || exercise.record?.steps ? 'terminal.rewound' : 'terminal.moved'), true);
     [this.moved, this.machine, this.firstMachine] = [true, '', ''];
   }
 
