@@ -70,7 +70,7 @@ def test_the_document_has_each_plugins_result_for_each_node() -> None:
         assert total == sum(each["weighted"] for each in found["score"][name].values())
         assert all(0 <= each["normalized"] <= MAX_NODE_SCORE for each in found["score"][name].values())
     assert "nodes that pass, large has the highest total" in found["why"]
-    assert found["why"].count(".") == 1
+    assert found["why"].count(".") == 2
 
 
 def test_a_skipped_filter_counts_as_success_on_every_node() -> None:

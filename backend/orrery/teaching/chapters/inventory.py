@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 from zlib import crc32
 
+from orrery.cluster.kubeconfig import KUBECONFIG_PATH
 from orrery.kernel import localized
 from orrery.machinery.objects import is_deleting, labels_of, owners_of
 from orrery.run.simulation import Simulation
@@ -12,7 +13,8 @@ Inventory = dict[str, dict[str, Any]]  # by "KIND NAME", with the values that a 
 ObjectKey = tuple[str, ...]  # resource, namespace and name
 FILE, MACHINE, PROGRAM = "file", "machine", "program"
 MOST_NAMED = 3
-_SETTINGS = (f"{FILE} .kube/config", f"{FILE} .bashrc")  # they affect commands that do not mention them
+_KUBECONFIG = f"{FILE} .kube/config"
+_SETTINGS = (_KUBECONFIG, f"{FILE} .bashrc")  # they affect commands that do not mention them
 _PROGRAMS = ("kubelet", "containerd", "etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")
 
 
@@ -29,6 +31,8 @@ def inventory_of(run: Simulation, written: Collection[ObjectKey]) -> Inventory:
         if key in written and not owners_of(document) and not is_deleting(document):
             name = stored.name if stored.namespace in ("", "default") else f"{stored.namespace}/{stored.name}"
             found[f"{stored.resource.kind} {name}"] = {**document, "metadata": labels_of(document), "status": None}
+    if kubeconfig := run.kernel.hosts[run.config.client.name].disk.read(KUBECONFIG_PATH):
+        found[_KUBECONFIG] = {"checksum": crc32(kubeconfig)}
     for name, text in run.terminal.home_files().items():
         found[f"{FILE} {name}"] = {"checksum": crc32(text.encode(errors="replace"))}
     return found

@@ -31,6 +31,7 @@ _ACT_BY_OPTIONS = {
 _CHANGES_A_CONTAINER = re.compile(
     r"(k|kubectl) (.* )?exec (.* )?-- ((rm|mv|cp|touch|mkdir|kill|pkill|nginx -s) |(ba)?sh -c .*> */(?!dev/))"
 )
+_CHANGES_THE_KUBECONFIG = re.compile(r"(k|kubectl) config (set|unset|use|delete|rename)\b(?!.* (-h|--help)\b)")
 _QUOTED = re.compile(r"'[^']*'|\"[^\"$`]*\"")
 _WRITES_A_SYSTEM_FILE = re.compile(r">\s*/(etc|var|usr|lib)/")
 _ONLY_LOOKS = re.compile(
@@ -48,7 +49,7 @@ def only_reads(line: str) -> bool:
 
 def has_acted(call: str) -> bool:
     """Whether a program that has succeeded with these arguments has changed a machine or a container."""
-    if _CHANGES_A_CONTAINER.match(call[:2000]):
+    if _CHANGES_A_CONTAINER.match(call[:2000]) or _CHANGES_THE_KUBECONFIG.match(call[:2000]):
         return True
     program, *arguments = call[:2000].split() or [""]
     options = [each for each in arguments if each.startswith("-")]

@@ -17,10 +17,17 @@
       <Marked text={damage.text} />
       {t(step.is_checking ? 'course.checking' : 'course.repairOrReturn')}
     </p>
-    <button class="button primary" disabled={exercise.moving} onclick={() => attempts.repeatFrom(chapter, damage.back_ns)}>
-      <Icon name="undo" size={1.1} />{t(exercise.moving ? 'course.returning' : damage.back_to === step.number ? 'course.repeat' : 'course.backTo', {
-        number: damage.back_to + 1,
-      })}
+    <button
+      class="button primary"
+      disabled={exercise.moving}
+      onclick={() => attempts.repeatFrom(chapter, damage.back_ns)}
+    >
+      <Icon name="undo" size={1.1} />{t(
+        exercise.moving ? 'course.returning' : damage.back_to === step.number ? 'course.repeat' : 'course.backTo',
+        {
+          number: damage.back_to + 1,
+        },
+      )}
     </button>
   </div>
 {/if}
