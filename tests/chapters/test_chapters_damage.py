@@ -135,6 +135,7 @@ def test_a_task_is_not_done_without_its_service_and_one_step_back_finishes_the_c
         ("pods", "nodes", "kubectl create quota none --hard=pods=0", "The ResourceQuota `none` is not expected"),
         ("pods", "list", "kubectl exec -it shop -- sh\nrm -r /usr/share/nginx", "because of `rm -r /usr/share/nginx`"),
         ("services", "labels", "kubectl scale deploy shop --replicas=0", "The Deployment `shop` is not in the state"),
+        ("probes", "readiness", "kubectl delete pod visitors --now", "The Pod `visitors` has been deleted"),
         ("yaml", "file", "kubectl config set-context --current --namespace=x", "The file `.kube/config` is not"),
         ("yaml", "file", "echo > shop.yaml", "The file `shop.yaml` is not in the state"),
     )),
@@ -167,6 +168,15 @@ def test_nothing_is_blamed_on_a_typo_before_the_check_and_a_finished_task_dispro
     assert learner.step.damage and not learner.step.is_checking
     learner.terminal.run("kubectl get cm")
     assert (learner.step.state, learner.step.damage) == ("done", None)
+
+
+def test_a_wrong_edit_for_the_task_raises_no_alarm_until_the_solution_is_shown():
+    learner = Learner("yaml").reach("edit")
+    learner.type("sed -i s/1.27/1.99/ shop.yaml")
+    while learner.step.has_hint:
+        assert learner.checks and learner.step.damage is None
+        learner.ask("hint")
+    assert "`shop.yaml`" in learner.step.damage.text.en
 
 
 def test_a_solution_may_use_a_variable_from_an_earlier_step():

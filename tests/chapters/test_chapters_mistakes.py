@@ -10,6 +10,7 @@ from orrery.teaching.chapters.usual_mistakes import answer_to
     ("kubectl run a -image=nginx", "error: unknown shorthand flag: 'm' in -mage=nginx", "Write `--image`"),
     ("kubectl run a --imgae=nginx", "error: unknown flag: --imgae", "no option `--imgae`"),
     ("kubectl exec a -- java -jar=x", "sh: java: not found", "no program called `java`"),
+    ("kubectl get pods", "error: stat oops: no such file or directory", "unset KUBECONFIG"),
     ("docker run nginx", "docker: command not found", "does not use `docker`"),
     ("kubectl run A --image=nginx", 'Invalid value: "A": a lowercase RFC 1123 subdomain', "lowercase letters"),
     ("kubectl logs a", 'container "a" in pod "a" is waiting to start: ContainerCreating', "had not started yet"),

@@ -24,6 +24,7 @@ class ChapterDamage(Model):
     """Why the rest of a chapter no longer works, and the last step at whose start it did."""
     text: Words
     is_loss: bool               # something is gone, and not just different
+    is_own_work: bool           # only things that the current task changes are different
     fails_at: int
     back_to: int
     back_ns: int

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 a0d9fe1597275ab9da4ded9fdb378e50e51b261210bdef618a53d37596b91c88
+// schema sha256 70fdf34386838fe4d41670f5eb0e273b801c4a21aea003d31a16365f8ca9941c
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2690,6 +2690,7 @@ export interface ChapterDamage {
   back_to: number;
   fails_at: number;
   is_loss: boolean;
+  is_own_work: boolean;
   text: Words;
 }
 /**

@@ -51,10 +51,6 @@
     inset: auto var(--space-4) 100% auto;
     padding: var(--space-8);
     border-radius: var(--radius);
-  }
-
-  /* The label of a fresh cluster sits on the strip's edge. */
-  :global(.switched) ~ .floating {
-    margin-bottom: var(--space-16);
+    margin-bottom: var(--space-16); /* clear of the label of a fresh cluster */
   }
 </style>

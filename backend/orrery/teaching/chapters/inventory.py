@@ -18,23 +18,29 @@ _SETTINGS = (_KUBECONFIG, f"{FILE} .bashrc")  # they affect commands that do not
 _PROGRAMS = ("kubelet", "containerd", "etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")
 
 
-def inventory_of(run: Simulation, written: Collection[ObjectKey]) -> Inventory:
-    """Includes only the objects that the student has `written`, and none that a controller would replace."""
+def machines_and_files(run: Simulation) -> Inventory:
     found: Inventory = {}
     for host in (each for each in run.kernel.hosts.values() if each.up):
         found[f"{MACHINE} {host.name}"] = {}
         for name, process in host.processes.items():
             if name in _PROGRAMS and process.alive and process.state != "hung":
                 found[f"{PROGRAM} {host.name}/{name}"] = {}
+    for name, text in run.terminal.home_files().items():
+        found[f"{FILE} {name}"] = {"checksum": crc32(text.encode(errors="replace"))}
+    return found
+
+
+def inventory_of(run: Simulation, written: Collection[ObjectKey]) -> Inventory:
+    """Includes only the objects that the student has `written`, and none that a controller would replace. It reads a
+    simulated disk, so call it only in a copy of the run."""
+    found = machines_and_files(run)
     for stored in run.projections.objects.by_key.values():
         key, document = (stored.resource.plural, stored.namespace, stored.name), stored.document
         if key in written and not owners_of(document) and not is_deleting(document):
             name = stored.name if stored.namespace in ("", "default") else f"{stored.namespace}/{stored.name}"
             found[f"{stored.resource.kind} {name}"] = {**document, "metadata": labels_of(document), "status": None}
     if kubeconfig := run.kernel.hosts[run.config.client.name].disk.read(KUBECONFIG_PATH):
-        found[_KUBECONFIG] = {"checksum": crc32(kubeconfig)}
-    for name, text in run.terminal.home_files().items():
-        found[f"{FILE} {name}"] = {"checksum": crc32(text.encode(errors="replace"))}
+        found.setdefault(_KUBECONFIG, {"checksum": crc32(kubeconfig)})
     return found
 
 
@@ -51,6 +57,12 @@ def differences(now: Inventory, intact: Sequence[Inventory], later_steps: str) -
     needed = [text for thing, text in found if not _is_document(thing) or _name(thing) in later_steps]
     added = [thing for thing in now if thing[0].isupper() and not any(thing in each for each in intact)]
     return (needed or [text for _, text in found] or list(map(_added, added)))[:MOST_NAMED]
+
+
+def is_work_on_the_task(now: Inventory, before: Inventory, after: Inventory) -> bool:
+    """Whether nothing is lost, and all that differs is something that the task's solution changes too."""
+    things = [thing for thing, _ in _differences(now, (before, after))]
+    return bool(things) and all(thing in now and before.get(thing) != after.get(thing) for thing in things)
 
 
 def _is_document(thing: str) -> bool:

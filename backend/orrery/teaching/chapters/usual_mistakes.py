@@ -36,6 +36,10 @@ _OF_LINE = {
     ),
 }
 _ANSWERS = {
+    r"error: stat \S+: no such file": localized(
+        "kubectl cannot find its configuration. If you changed `KUBECONFIG`, run `unset KUBECONFIG`.",
+        "kubectl이 설정을 찾지 못했습니다. `KUBECONFIG`를 바꿨다면 `unset KUBECONFIG`를 실행하세요.",
+    ),
     r"lowercase RFC 1123|DNS-1035 label": localized(
         "Nothing was created: a name can contain only lowercase letters, digits and dashes.",
         "만들어지지 않았습니다. 이름에는 영문 소문자, 숫자, 대시만 쓸 수 있습니다.",
@@ -83,7 +87,7 @@ _ANSWERS = {
         "그 순간에는 컨테이너가 실행 중이 아니었습니다. `kubectl get pods`로 상태를 보고 다시 해 보세요.",
     ),
     r'\(NotFound\): \S+ "([^"]+)" not found': localized(
-        "There is no object of that kind named `{word}` here. Run `kubectl get` with the kind to see the full names.",
+        "kubectl could not find `{word}`. Check the full name by listing the objects, as in `kubectl get pods`.",
         "이름이 `{word}`인 오브젝트가 여기에는 없습니다. `kubectl get` 뒤에 종류를 쓰면 전체 이름이 나옵니다.",
         word="{word}",
     ),

@@ -101,7 +101,7 @@ class ChapterAttempt(ExerciseAttempt):
 
     def show(self) -> None:
         super().show()
-        self.current.damage = self.watch.damage if self.is_open else None
+        self.current.damage = self.watch.shown if self.is_open else None
         self.current.is_checking = self.is_open and self.watch.is_checking
         self._run.store.touch(self._run.kernel.now_ns, f"chapter-step/{self.current.number}", self.current.record)
         self._show_details()

@@ -12,7 +12,14 @@ from orrery.kernel import SECOND, localized
 from orrery.records.base import Model
 from orrery.records.chapters import ChapterDamage, StepRequest
 from orrery.records.texts import words
-from orrery.teaching.chapters.inventory import Inventory, ObjectKey, differences, inventory_of, losses
+from orrery.teaching.chapters.inventory import (
+    Inventory,
+    ObjectKey,
+    differences,
+    inventory_of,
+    is_work_on_the_task,
+    losses,
+)
 from orrery.teaching.exercises.chapter_checking import begin_task, not_done_by
 from orrery.teaching.exercises.copies import copy_at, in_copy
 from orrery.teaching.exercises.exercise_run import ExerciseRun
@@ -54,6 +61,7 @@ def damage_of(run: ExerciseRun) -> ChapterDamage | None:
     causes = causes or [_unnamed_cause(improvised.get(back.number, ""))]
     return ChapterDamage(
         text=words(*causes, _effect(now.reached, step.number)), is_loss=bool(losses(present, intact)),
+        is_own_work=back is step and now.reached == step.number and is_work_on_the_task(present, *best.inventories),
         fails_at=now.reached, back_to=back.number, back_ns=back.began_ns,
     )
 
@@ -61,7 +69,7 @@ def damage_of(run: ExerciseRun) -> ChapterDamage | None:
 def _furthest(run: ExerciseRun, play: Callable[[int, int, ExerciseRun], str], session: int) -> Playthrough:
     """Plays on from each command of the current step, since the student may be halfway through it."""
     attempt, plays = run.begun_chapter(), []
-    for typed in range(1 + len(attempt.current.step.commands) * (attempt.current.state != "done")):
+    for typed in range(1 + len(attempt.current.step.commands) * (attempt.current.state in ("asking", "working"))):
         plays.append(Playthrough.model_validate_json(in_copy(run, partial(play, session, typed))))
         if plays[-1].reached == len(attempt.exercise.steps):
             break

@@ -10,7 +10,7 @@ from orrery.records.base import Model
 from orrery.records.chapters import ChapterDamage
 from orrery.records.exercises import StudentAction
 from orrery.run.simulation import Simulation
-from orrery.teaching.chapters.inventory import inventory_of
+from orrery.teaching.chapters.inventory import machines_and_files
 from orrery.teaching.chapters.step import StepProgress
 from orrery.teaching.exercises.student_actions import LONGEST, StudentActions
 from orrery.terminal.typed_command import TypedCommand
@@ -47,17 +47,29 @@ class DamageWatch:
 
     def is_due(self, *, is_cheap: bool) -> bool:
         """Unless a check `is_cheap`, it waits until something is missing or the student does not get further."""
-        has_reason = (self.reasons if is_cheap or self.damage else self._urgent) > self._checked
+        has_reason = (self.reasons if is_cheap or self.shown else self._urgent) > self._checked
         return has_reason and self._run.kernel.now_ns - self._reason_ns >= QUIET_NS
 
     @property
     def is_checking(self) -> bool:
         """Whether the student should wait for the next result."""
-        return (self.reasons if self.damage else self._lost) > self._checked
+        return (self.reasons if self.shown else self._lost) > self._checked
+
+    @property
+    def shown(self) -> ChapterDamage | None:
+        """Unfinished work on a task is no cause for alarm until the student sees the solution that it would break."""
+        step = self._current()
+        is_early = self.damage is not None and self.damage.is_own_work and step.has_hint and step.step.solution
+        return None if is_early else self.damage
 
     def take(self, report: DamageReport) -> None:
-        self._checked, self.damage = report.reasons, report.damage
-        if self._checked == self.reasons:
+        """If the student has acted since the check started, only a loss is reported without checking again."""
+        self._checked, is_current = report.reasons, report.reasons == self.reasons
+        if is_current or report.damage is None or report.damage.is_loss:
+            self.damage = report.damage
+        else:
+            self._urgent = self.reasons
+        if is_current:
             self._forget_losses()
         self._drop_if_disproved()
 
@@ -84,11 +96,11 @@ class DamageWatch:
             self._urgent = self._lost = self.reasons
 
     def _forget_losses(self) -> None:
-        self._things, self._listed_ns = frozenset(inventory_of(self._run, ())), self._run.kernel.now_ns
+        self._things, self._listed_ns = frozenset(machines_and_files(self._run)), self._run.kernel.now_ns
 
     def _has_lost_something(self) -> bool:
         has_deleted = self._actions.deleted_ns > self._listed_ns
-        return has_deleted or not self._things.issubset(inventory_of(self._run, ()))
+        return has_deleted or not self._things.issubset(machines_and_files(self._run))
 
     def note_command(self, command: TypedCommand) -> None:
         """Takes a command that the student has just started."""

@@ -74,7 +74,7 @@ export const course = {
   'course.terminal.input': '앞의 명령이 입력을 읽고 있습니다. 취소하려면 Ctrl-C를 누르세요.',
   'course.terminal.unfinished': '셸이 닫는 따옴표 같은 명령의 나머지 부분을 기다리고 있습니다.',
   'course.terminal.running': '앞의 명령이 아직 실행 중입니다. 기다리거나 Ctrl-C로 중지하세요.',
-  'course.terminal.back': '{home}에 돌아가기',
+  'course.terminal.back': '{home} 셸로 돌아가기',
   'terminal.rewound': '클러스터와 파일을 되돌렸고 새 셸이 열렸습니다.',
   'course.checking': '마지막 변경을 확인하는 중 …',
   'course.terminal.directory': '이 장을 시작한 홈 디렉터리를 벗어났습니다. `cd`로 돌아갈 수 있습니다.',

@@ -7,6 +7,7 @@
 
   /** A pasted listing or a short command passes through these situations. */
   const SETTLES_MS = 800;
+  const RUNS_LONG_MS = 12_000;
   const shell = $derived(shells.current);
   const now = $derived(shell && !shell.editing && !shell.paging ? situationOf(shell) : null);
   let shown = $state<Situation | null>(null);
@@ -14,7 +15,10 @@
 
   $effect(() => {
     const next = now;
-    const timer = setTimeout(() => (shown = next), SETTLES_MS);
+    const timer = setTimeout(
+      () => (shown = next),
+      next === 'running' && !shell?.hasTypedAhead ? RUNS_LONG_MS : SETTLES_MS,
+    );
     return () => clearTimeout(timer);
   });
 

@@ -7,7 +7,6 @@ const AT_HOME = {
   firstMachine: 'cp-1',
   isAtHome: true,
   command: '',
-  hasTypedAhead: false,
 };
 
 it.each([
@@ -16,8 +15,7 @@ it.each([
   [{ kind: 'reading', command: 'kubectl run x -it --image busybox', machine: 'worker-1' }, 'container'],
   [{ kind: 'reading', command: 'kubectl apply -f -' }, 'input'],
   [{ kind: 'more' }, 'unfinished'],
-  [{ kind: 'busy' }, null],
-  [{ kind: 'busy', hasTypedAhead: true }, 'running'],
+  [{ kind: 'busy' }, 'running'],
   [{ machine: 'worker-1' }, 'host'],
   [{ isAtHome: false }, 'directory'],
 ])('%o is the situation %s', (state, situation) => {

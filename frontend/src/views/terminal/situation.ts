@@ -8,24 +8,16 @@ export interface TerminalState {
   isAtHome: boolean;
   /** The last line that started a command. */
   command: string;
-  hasTypedAhead: boolean;
 }
 
 export type Situation = 'container' | 'input' | 'unfinished' | 'running' | 'host' | 'directory';
 
 const ENTERS_A_CONTAINER = /\b(?:k|kubectl|crictl)\s(?:.*\s)?(?:exec|run|debug|attach)\s/;
 
-export function situationOf({
-  kind,
-  machine,
-  firstMachine,
-  isAtHome,
-  command,
-  hasTypedAhead,
-}: TerminalState): Situation | null {
+export function situationOf({ kind, machine, firstMachine, isAtHome, command }: TerminalState): Situation | null {
   if (kind === 'reading') return ENTERS_A_CONTAINER.test(command) ? 'container' : 'input';
   if (kind === 'more') return 'unfinished';
-  if (kind === 'busy' && hasTypedAhead) return 'running';
+  if (kind === 'busy') return 'running';
   if (machine !== firstMachine) return 'host';
   return isAtHome ? null : 'directory';
 }

@@ -97,7 +97,7 @@ steps:
   - id: look
     say:
       en: >-
-        printenv prints a variable. If you use `deployment/shop` instead of a Pod name, kubectl picks one of the
+        `printenv` prints a variable. If you use `deployment/shop` instead of a Pod name, kubectl picks one of the
         Deployment's Pods.
       ko: printenv는 환경 변수를 출력합니다. Pod 이름 대신 `deployment/shop`을 쓰면 kubectl이 그 Pod 중 하나를 고릅니다.
     task: {en: Check the value inside a container., ko: 컨테이너 안에서 값을 확인하세요.}

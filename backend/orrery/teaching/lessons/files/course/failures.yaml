@@ -267,6 +267,7 @@ steps:
       en: Drain `${{ saved.other }}` without changing the budget or manually deleting any Pods.
       ko: "`${{ saved.other }}` 노드를 드레인하세요. 중단 예산은 그대로 두고, Pod를 직접 삭제하지 마세요."
     until: >-
+      'services/shop' in objects && 'pods/visitors' in objects &&
       objects['poddisruptionbudgets/shop'].spec.minAvailable == 2 && objects['deployments/shop'].spec.replicas > 2
       && apps.shop.ready >= 2 && !(saved.other in apps.shop.nodes)
       && printed.matches('node/\\S+ drained') && !printed.matches('pod .* deleted')

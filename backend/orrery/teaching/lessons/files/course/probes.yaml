@@ -247,6 +247,7 @@ steps:
       en: Find out why and fix it. You should end up with exactly two ready Pods, each with both probes.
       ko: 이유를 찾아 고치세요. 마지막에는 두 프로브를 모두 가진 준비된 Pod 두 개만 있어야 합니다.
     until: >-
+      'services/shop' in objects && 'pods/visitors' in objects &&
       apps.shop.ready == 2 && size(apps.shop.pods) == 2 && apps.shop.pods.all(pod,
       objects['pods/' + pod].spec.containers.all(each, has(each.readinessProbe) && has(each.livenessProbe)))
       && objects['deployments/shop'].status.updatedReplicas == 2

@@ -70,6 +70,7 @@ steps:
       ko: 1.28 버전을 배포하고 끝날 때까지 지켜보세요. 기다리기 지루하면 **30초 빨리 감기**를 누르세요.
     type: [kubectl set image deployment/shop web=nginx:1.28]
     until: &new-version >-
+      'services/shop' in objects && 'pods/visitors' in objects &&
       apps.shop.ready == size(apps.shop.pods) && apps.shop.ready >= 3
       && apps.shop.pods.all(pod, objects['pods/' + pod].spec.containers[0].image == 'nginx:1.28')
       && objects['deployments/shop'].spec.template.spec.containers[0].image == 'nginx:1.28'
