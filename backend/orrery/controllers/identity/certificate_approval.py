@@ -68,7 +68,7 @@ class CertificateApprover(RequestController):
         self.acted(
             key,
             observed=localized("a kubelet is requesting a certificate", "kubelet이 인증서를 요청함"),
-            difference=localized("the kubelet is authorized to have this certificate", "받을 권한이 있음"),
+            difference=localized("the kubelet is allowed to request this certificate", "받을 권한이 있음"),
             actions=[localized("approved the request", "요청 승인")],
         )
 

@@ -38,7 +38,7 @@ def lack_of_room(inquiry: Inquiry) -> Iterator[Diagnosis]:
     yield from (_short_of(inquiry, nodes, name, asked[name]) for name in everywhere)
     if nodes and not everywhere and all(short):
         yield Diagnosis("resources-apart", localized(
-            "Each resource is available somewhere, but no single node has enough of every one: {resources}.",
+            "Each resource is available somewhere, but no single node has enough of them all: {resources}.",
             "{resources} 각각은 여유가 있는 노드가 있지만, 모두 충분한 노드는 없습니다.",
             resources=few(name for each in short for name in each),
         ))

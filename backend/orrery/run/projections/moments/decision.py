@@ -141,7 +141,7 @@ def _choice(decision: SchedulingDecision, node: str, scored: Sequence[NodeVerdic
     elif lead := _lead(node, scored):
         plugin, what = lead
         sentence = localized(
-            "{node} has the highest score: {plugin} puts it ahead of the runner-up.",
+            "{node} has the highest score: {plugin} puts it ahead.",
             "{node}의 점수가 가장 높습니다. {plugin}에서 2위를 앞섰습니다.", node=name, plugin=plugin,
         )
         label = localized("best: {what}", "최고: {what}", what=what)

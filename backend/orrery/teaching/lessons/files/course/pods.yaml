@@ -53,7 +53,7 @@ steps:
     mistakes:
       - when: last.output.contains('No resources found')
         say:
-          en: That command listed a different kind of object and found none. Ask for `nodes`.
+          en: That command did not list the nodes. Ask for `nodes`.
           ko: 다른 것을 조회했고, 그것은 아직 하나도 없습니다. `nodes`를 조회하세요.
         example: [kubectl get pods]
     then:

@@ -116,7 +116,7 @@ never:
       ko: "`${{ saved.app }}` 애플리케이션은 항상 Ready 상태의 Pod가 있고 모든 요청에 응답한다"
   - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
     text:
-      en: Do not delete, replace or impersonate the Pod `visitor`
+      en: Do not delete, replace or duplicate the Pod `visitor`
       ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"
 hints:
   - text:

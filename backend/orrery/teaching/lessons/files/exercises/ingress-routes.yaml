@@ -128,7 +128,7 @@ goals:
 never:
   - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
     text:
-      en: Do not delete, replace or impersonate the Pod `visitor`
+      en: Do not delete, replace or duplicate the Pod `visitor`
       ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"
 hints:
   - text:

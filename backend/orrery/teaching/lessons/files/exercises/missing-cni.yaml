@@ -85,7 +85,7 @@ goals:
       ko: "Ready 상태인 Pod ${{ apps[saved.app].ready }}개, 노드: ${{ apps[saved.app].nodes }}, 마지막 요청: ${{ traffic.visitor.outcome }}"
 never:
   - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
-    text: {en: "Do not delete, replace or impersonate the Pod `visitor`", ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"}
+    text: {en: "Do not delete, replace or duplicate the Pod `visitor`", ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"}
 hints:
   - when: "!nodes[saved.node].ready"
     text:
