@@ -57,12 +57,12 @@ SENTENCES: Mapping[str, tuple[str, str]] = {
         "{known_before} 다음의 {known!r}입니다",
     ),
     "entry-lacking": (
-        "{entry} was committed at index {index} as of term {commit_term}, but is missing on {member}, the leader in term "
+        "{entry} was committed at index {index} by term {commit_term}, but is missing on {member}, the leader in term "
         "{term}",
         "{index}번 {entry}: 임기 {commit_term}에 커밋되었는데, 임기 {term}에 선출된 {member} 멤버에는 없습니다",
     ),
     "entry-replaced": (
-        "{entry} was committed at index {index} as of term {commit_term}, but the leader in term {term} ({member}) has "
+        "{entry} was committed at index {index} by term {commit_term}, but the leader in term {term} ({member}) has "
         "{mine} there",
         "{index}번 {entry}: 임기 {commit_term}에 커밋되었는데, 임기 {term}에 선출된 {member} 멤버에는 다른 엔트리가 "
         "있습니다: {mine}",

@@ -26,8 +26,10 @@ def shown_in(step: ChapterStep) -> frozenset[str]:
 def left_in_line(line: str, among: Collection[str]) -> Words | None:
     if not _SEARCHES.search(line) and (word := _first(line, among)):
         return words(localized(
-            "`{word}` is a placeholder. Replace it with the real value and run the command again.",
-            "`{word}` 부분은 빈칸 표시입니다. 그 자리에 실제 값을 넣고 다시 실행하세요.", word=word,
+            "`{word}` is a placeholder. Run the command again with the real value. If it already created something, "
+            "press **Undo** first.",
+            "`{word}` 부분은 빈칸 표시입니다. 실제 값을 넣고 다시 실행하세요. 이미 무언가 만들어졌다면 먼저 "
+            "**되돌리기**를 누르세요.", word=word,
         ))
     return None
 
