@@ -59,7 +59,7 @@ IN_THE_PIPELINE = {
     "SEC-06": "TLS 1.3",
     "SEC-07": 'client certificate: user "jane"',
     "SEC-08": 'ServiceAccount token: user "system:serviceaccount:default:robot"',
-    "SEC-09": 'OIDC token of https://issuer.default.svc: user "oidc:jane"',
+    "SEC-09": 'OIDC token from https://issuer.default.svc: user "oidc:jane"',
     "SEC-10": 'token webhook authn: user "lee"',
     "SEC-11": 'authenticating proxy (X-Remote-User header): user "kim"',
     "SEC-14": 'allowed by ABAC: {"user": "jane"',
