@@ -41,7 +41,8 @@ class TypedCommand:
 
     def note_writing(self, files: MachineFiles, path: str) -> None:
         """A file is about to be changed. A device, and the draft that a failed `kubectl edit` leaves, do not count."""
-        counts = not path.startswith(("/dev/", "/tmp/kubectl-edit-"))
+        changes_by_itself = path.startswith("/proc/") and not path.startswith("/proc/sys/")
+        counts = not changes_by_itself and not path.startswith(("/dev/", "/tmp/kubectl-edit-"))
         if counts and (files.host.name, path) not in self._before and len(self._before) < MOST_FILES:
             self._before[files.host.name, path] = (files, _state_of(files, path))
 
