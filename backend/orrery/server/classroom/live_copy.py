@@ -32,6 +32,10 @@ class LiveCopy:
         moving.add_done_callback(lambda task: task.cancelled() or task.exception())
         return await asyncio.shield(moving)  # a replay that was cut short could not be continued
 
+    @property
+    def is_shown(self) -> bool:
+        return self._branch is not None and self._manager.is_wanted(self._branch) and self._branch.pages > 0
+
     def close(self) -> None:
         self._wanted = None
         self._drop()
@@ -69,6 +73,13 @@ class LiveCopy:
             self._branch.usage.on_first_use(lambda: None)
             close_soon(self._manager, self._branch, LINGER_S if self._branch.pages else 0.0)
         self._branch = None
+
+
+def close_oldest(copies: dict[str, LiveCopy], most: int) -> None:
+    """Reduces the copies to `most`, but keeps the newest one and every one that a page shows."""
+    for holder, copy in list(copies.items())[:-1]:
+        if len(copies) > most and not copy.is_shown:
+            copies.pop(holder).close()
 
 
 def close_soon(manager: RunManager, branch: Branch, delay_s: float) -> None:

@@ -13,14 +13,14 @@ from orrery.run.documents import read_run
 from orrery.runner.refusals import Refusal
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.classroom.lesson_service import LessonService
-from orrery.server.classroom.live_copy import LiveCopy
+from orrery.server.classroom.live_copy import LiveCopy, close_oldest
 from orrery.server.classroom.script import lesson_view, script_of, section_view
 from orrery.server.web.access.people import ClassRole, person_of
 from orrery.server.web.reading import read_in_thread
 from orrery.teaching.lessons.outline import Outline, file_section
 from orrery.teaching.lessons.reading import read
 
-MOST_COPIES = 3  # for pages that play a lesson by themselves; the oldest one makes room
+MOST_COPIES = 3  # for pages that play a lesson by themselves, unless more are in use
 BEING_TAUGHT = localized(
     "this lesson is being taught now: follow the presenter, and study it on your own afterwards",
     "지금 진행 중인 수업입니다. 발표자를 따라가고, 수업이 끝난 뒤에 혼자 공부하세요.",
@@ -75,8 +75,7 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
             own.close()
             return ""
         copies[asked.holder] = own
-        if len(copies) > MOST_COPIES:
-            copies.pop(next(iter(copies))).close()
+        close_oldest(copies, MOST_COPIES)
         branch = await own.move_to(asked.key, run.until(asked.t_ns))
         return branch.id if branch is not None else ""
 

@@ -84,10 +84,8 @@ def _try(goal: Goal, run: ExerciseRun) -> str:
 
 
 def _find_damage(unchanged: DamageReport, run: ExerciseRun) -> str:
-    try:
-        return _result(DAMAGE, DamageReport(reasons=unchanged.reasons, damage=damage_of(run)))
-    except CopyLost:
-        return _result(DAMAGE, unchanged)
+    damage = run.simulation.store.guard.call_always("an exercise", damage_of, run, otherwise=unchanged.damage)
+    return _result(DAMAGE, DamageReport(reasons=unchanged.reasons, damage=damage))
 
 
 def _blame(setback: Setback, run: ExerciseRun) -> str:
