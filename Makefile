@@ -125,7 +125,7 @@ frames: $(VENV)/dev.stamp browser ## save and measure the frame of every step of
 film: $(VENV)/dev.stamp browser ## film the steps of lessons and scenes, and save a strip of frames for each (ARGS="lecture --steps 8 10")
 	$(PY) tests/browser/step_films.py $(ARGS)
 
-docs: $(VENV)/dev.stamp ## generate the manual's scene list and configuration reference
+docs: $(VENV)/dev.stamp ## generate the manual's scene list and configuration reference, and copy the add-ons to examples/
 	$(PY) tests/repository/generated_pages.py
 
 pictures: $(VENV)/dev.stamp browser ## generate the pictures for the README and the tour

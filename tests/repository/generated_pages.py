@@ -5,6 +5,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from orrery.cluster.keys import CLUSTER_KEYS
+from orrery.images.addons.manifests import FOLDER as MANIFESTS
 from orrery.images.apps.defined import IMAGE_KEYS, ImageDefinition
 from orrery.machinery.quantity import format_bytes
 from orrery.machinery.time import go_duration
@@ -59,8 +60,12 @@ def configuration() -> str:
     return _page("Cluster configuration", "cluster/keys.py", introduction, sections, "key", "meaning", "default")
 
 
+# Examples for real kubectl that the package also contains. They are copies, because Windows checks out no symlinks.
+ADD_ONS = ("dashboard.yaml", "gateway-api.yaml", "ingress-nginx.yaml", "monitoring.yaml")
+
 GENERATED: dict[Path, Callable[[], str]] = {
     REFERENCE / "scenes.md": scenes, REFERENCE / "configuration.md": configuration,
+    **{REFERENCE.parents[1] / "examples" / name: (MANIFESTS / name).read_text for name in ADD_ONS},
 }
 
 if __name__ == "__main__":

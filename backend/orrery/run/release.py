@@ -40,8 +40,8 @@ def recording_release() -> str:
 def _hash_of(packages: Sequence[str], suffixes: Sequence[str]) -> str:
     found = sha256()
     for package in packages:
-        for file in sorted((HOME / package).rglob("*")):
-            if file.suffix in suffixes:
+        for file in sorted((HOME / package).rglob("*"), key=lambda path: path.parts):  # Windows would ignore case
+            if file.suffix in suffixes and not file.name.startswith("."):
                 found.update(file.relative_to(HOME).as_posix().encode() + b"\0")
-                found.update(file.read_bytes())
+                found.update(file.read_bytes().replace(b"\r\n", b"\n"))
     return f"{orrery.__version__}+{found.hexdigest()[:12]}"

@@ -43,7 +43,7 @@
   import { teaching } from '../actions/teaching.svelte';
   import { exercise } from '../state/exercise.svelte';
   import { playByAddress } from '../teaching/scenes/playing';
-  import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
+  import { sixteenMessages } from '../views/sequence/sixteenMessagesState.svelte';
   import { leaveLessonFor } from './leaving';
   import { drawer } from '../state/drawer.svelte';
   import { logs } from '../state/logs.svelte';

@@ -8,7 +8,7 @@ import { settings } from '../settings/settings.svelte';
 import { store } from '../state/store.svelte';
 import { teaching } from '../actions/teaching.svelte';
 import { t, type TextKey } from '../text/index.svelte';
-import { freshPod, samplePod, sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
+import { freshPod, samplePod, sixteenMessages } from '../views/sequence/sixteenMessagesState.svelte';
 import { drawer } from '../state/drawer.svelte';
 import { addShop, apply, attempt, heal, undo } from '../actions/actions';
 import { activate } from '../actions/menus/click.svelte';

@@ -4,7 +4,7 @@ import { teaching } from '../actions/teaching.svelte';
 import { presentation } from '../settings/presentation.svelte';
 import { faultPanel } from '../state/panel.svelte';
 import { expectation } from '../state/expectation.svelte';
-import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
+import { sixteenMessages } from '../views/sequence/sixteenMessagesState.svelte';
 
 /** A lesson goes on if the exercise is its step, or if a class follows it. */
 export function leaveLessonFor(exercise: string): void {

@@ -15,7 +15,7 @@ import { route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
 import { localize, t } from '../text/index.svelte';
 import { isHandIn, offerHandIn } from '../views/exercises/handIn';
-import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
+import { sixteenMessages } from '../views/sequence/sixteenMessagesState.svelte';
 import type { LessonRequest } from '../wire';
 import './LessonFollower.svelte';
 import './LiveScene.svelte';

@@ -23,7 +23,7 @@
   import { shells } from '../terminal/shells.svelte';
   import TerminalPane from '../terminal/TerminalPane.svelte';
   import TaskPicture from '../workspace/TaskPicture.svelte';
-  import { workspace } from '../workspace/workspace.svelte';
+  import { workspace } from '../workspace/workspaceState.svelte';
   import Workspace from '../workspace/Workspace.svelte';
   import { attempts } from './attempts.svelte';
   import Brief from './Brief.svelte';

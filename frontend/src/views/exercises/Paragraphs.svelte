@@ -4,7 +4,7 @@
   import { localize } from '../../text/index.svelte';
   import type { Words } from '../../wire';
   import Code from '../workspace/Code.svelte';
-  import { workspace } from '../workspace/workspace.svelte';
+  import { workspace } from '../workspace/workspaceState.svelte';
   import Marked from './Marked.svelte';
   import { blocksOf, isCommand } from './markup';
 

@@ -7,7 +7,7 @@
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { ENDS } from './lecture';
-  import { sixteenMessages } from './sixteenMessages.svelte';
+  import { sixteenMessages } from './sixteenMessagesState.svelte';
 
   onMount(() => sixteenMessages.start());
   let list: HTMLOListElement;

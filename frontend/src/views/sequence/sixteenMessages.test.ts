@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { freshPod, samplePod } from './sixteenMessages.svelte';
+import { freshPod, samplePod } from './sixteenMessagesState.svelte';
 
 it('chooses an unused Pod name', () => {
   expect(freshPod(new Set())).toBe('nginx');

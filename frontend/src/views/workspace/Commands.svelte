@@ -3,7 +3,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { t } from '../../text/index.svelte';
   import Code from './Code.svelte';
-  import { workspace } from './workspace.svelte';
+  import { workspace } from './workspaceState.svelte';
 
   const { lines }: { lines: readonly string[] } = $props();
 </script>

@@ -5,7 +5,7 @@
   import Tabs from '../../parts/Tabs.svelte';
   import { settings } from '../../settings/settings.svelte';
   import { t } from '../../text/index.svelte';
-  import { type Area, SHARES, workspace } from './workspace.svelte';
+  import { type Area, SHARES, workspace } from './workspaceState.svelte';
 
   interface Props {
     text: Snippet;
