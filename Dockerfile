@@ -26,4 +26,4 @@ HEALTHCHECK --interval=10s --timeout=3s --start-period=180s CMD \
     ["python", "-c", "from urllib.request import urlopen; urlopen('http://127.0.0.1:8000/healthz', timeout=2)"]
 ENTRYPOINT ["orrery"]
 # Published ports are usually open to the network: others can only watch, and the log shows your private address.
-CMD ["serve", "--class"]
+CMD ["serve", "--class", "--demo"]

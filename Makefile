@@ -3,6 +3,7 @@
 VENV := .venv
 BIN  := $(VENV)/bin
 PY   := $(BIN)/python
+PIP  := $(PY) hatch_build.py pip
 NPM  := $(PY) hatch_build.py npm
 # The first of these that is Python 3.11 to 3.14 makes the environment; `make PYTHON=...` chooses another. The system's
 # own comes first: distributions build theirs to be fast, and a simulation is as fast as its Python.
@@ -132,7 +133,6 @@ pictures: $(VENV)/dev.stamp browser ## generate the pictures for the README and 
 	$(PY) tests/browser/manual_pictures.py
 
 lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
-	$(BIN)/pip install --quiet uv
 	for extra in "run" "dev --extra dev"; do set -- $$extra; name=$$1; shift; \
 	    $(BIN)/uv pip compile --quiet --universal --generate-hashes --no-annotate --no-emit-index-url \
 	        --python-version 3.11 --custom-compile-command "make lock" "$$@" \
@@ -143,15 +143,16 @@ lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
 
 # yattag has no wheel at all, and needs no compiler.
 wheels: $(VENV)/dev.stamp ## check that the locked packages have wheels for every platform and Python listed in the README
-	$(BIN)/pip install --quiet uv
 	for platform in x86_64-manylinux_2_28 aarch64-manylinux_2_28 x86_64-apple-darwin aarch64-apple-darwin; do \
 	    for version in 3.11 3.12 3.13 3.14; do echo "$$platform, Python $$version"; for lock in run dev; do \
 	        $(BIN)/uv pip install --quiet --dry-run --target build/wheels --python $(PY) --python-platform $$platform \
 	            --python-version $$version --only-binary :all: --no-binary yattag --no-deps \
 	            -r requirements/$$lock.txt || exit 1; done; done; done
+	for version in 3.11 3.12 3.13 3.14; do echo "Windows, Python $$version"; \
+	    $(BIN)/uv pip install --quiet --dry-run --target build/wheels --python $(PY) --python-platform windows \
+	        --python-version $$version --only-binary :all: --no-deps -r requirements/run.txt || exit 1; done
 
 lowest: $(VENV)/dev.stamp ## start the server with the lowest versions that pyproject.toml allows
-	$(BIN)/pip install --quiet uv
 	$(BIN)/uv venv --quiet --clear --python $(PY) build/lowest
 	$(BIN)/uv pip install --quiet --python build/lowest --resolution lowest-direct --only-binary :all: -r pyproject.toml
 	PYTHONPATH=backend:tests/support build/lowest/bin/python tests/compat/lowest_versions.py $(PY)
@@ -166,8 +167,10 @@ clean: ## delete everything that was built or installed here
 
 # ---- set-up ----------------------------------------------------------------------------------------------------------
 
+GET_PYTHON = $(if $(filter Darwin,$(shell uname)),with 'brew install python@3.13',on Debian 12 or Ubuntu 24.04 with 'sudo apt-get install python3-venv')
+
 $(PY):
-	@[ -n "$(PYTHON)" ] || { echo "Orrery needs Python 3.11 to 3.14 with the 'venv' module, but none was found: install one (on Debian or Ubuntu 'sudo apt-get install python3-venv'), or specify it with 'make PYTHON=/path/to/python3 ...'." >&2; exit 1; }
+	@$(or $(PYTHON),false) -c 'import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))' 2>/dev/null || { echo "Orrery needs Python 3.11 to 3.14 with the 'venv' module, but none was found: install one ($(GET_PYTHON)), name it with 'make PYTHON=/path/to/python3', or use 'uv run start.py', which downloads one." >&2; exit 1; }
 	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "This Python has no 'venv' module: on Debian or Ubuntu run 'sudo apt-get install python3-venv', then run make again." >&2; exit 1; }
 	$(PYTHON) -m venv $(VENV)
 
@@ -179,8 +182,8 @@ REMOVE_OLD_NAME = $(if $(wildcard $(VENV)/lib/*/site-packages/orrery-[0-9]*.dist
 # Running needs the locked dependencies; the package itself is built in an isolated environment, which brings Node.
 $(VENV)/run.stamp: $(PY) requirements/run.txt $(PACKAGE) $(FRONTEND)
 	@$(REMOVE_OLD_NAME)
-	@[ -e $(VENV)/dev.stamp ] || $(BIN)/pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/run.txt
-	@[ -e $(VENV)/dev.stamp ] || { echo "Installing Orrery; building the browser bundle takes about half a minute the first time."; $(BIN)/pip install --quiet --disable-pip-version-check --no-deps --editable .; }
+	@[ -e $(VENV)/dev.stamp ] || $(PIP) install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/run.txt
+	@[ -e $(VENV)/dev.stamp ] || { echo "Installing Orrery; building the browser bundle takes about half a minute the first time."; $(PIP) install --quiet --disable-pip-version-check --no-deps --editable .; }
 	@[ ! -e $(VENV)/dev.stamp ] || $(MAKE) --no-print-directory $(VENV)/dev.stamp
 	@touch $@
 
@@ -188,8 +191,8 @@ $(VENV)/run.stamp: $(PY) requirements/run.txt $(PACKAGE) $(FRONTEND)
 $(VENV)/dev.stamp: $(PY) requirements/dev.txt $(PACKAGE) $(FRONTEND)
 	@$(REMOVE_OLD_NAME)
 	@echo "Installing Orrery and its test dependencies; this takes about two minutes the first time."
-	$(BIN)/pip install --quiet --disable-pip-version-check --no-compile --no-deps --require-hashes -r requirements/dev.txt
-	$(BIN)/pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation --editable .
+	$(PIP) install --quiet --disable-pip-version-check --no-compile --no-deps --require-hashes -r requirements/dev.txt
+	$(PIP) install --quiet --disable-pip-version-check --no-deps --no-build-isolation --editable .
 	@touch $@
 
 frontend/node_modules/.package-lock.json: frontend/package-lock.json | $(VENV)/dev.stamp

@@ -18,8 +18,8 @@ from shared_site import SharedSite
 from static_host import hosted
 from waiting import HANG_S
 
-from orrery.bench.chromium import BROWSERS
 from orrery.cli.application import run as orrery
+from orrery.system.browsers import BROWSERS
 
 HEADLESS = "chromium-headless-shell"  # without toolbars, a page opens with half the work
 PREPARED = "first-deployment"  # on the site that tests share; its worker simulates the others

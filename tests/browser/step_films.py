@@ -16,10 +16,10 @@ import click
 from PIL import Image, ImageChops
 from playwright.sync_api import sync_playwright
 
-from orrery.bench.chromium import BROWSERS
 from orrery.cli.clips.lesson_clip import Look, open_film, step_range
 from orrery.cli.exporting import find_source
 from orrery.cli.headless import find_browser
+from orrery.system.browsers import BROWSERS
 from orrery.teaching.lessons.library import BUILT_IN
 
 ROOT = Path(__file__).resolve().parents[2]

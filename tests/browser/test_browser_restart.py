@@ -100,5 +100,7 @@ def test_a_new_run_asks_first_and_the_earlier_one_can_be_opened_and_deleted(stag
     stage.page.keyboard.press("Enter")
     stage.wait("the run has a name", lambda: "Monday" in row.inner_text())
     row.get_by_test_id("run-delete").click()
+    # As in Safari, where pressing a button takes the focus away from it.
+    stage.page.evaluate("addEventListener('mousedown', (event) => event.defaultPrevented || event.target.blur())")
     row.get_by_test_id("run-delete-sure").click()
     stage.wait("the run is deleted", lambda: row.count() == 0)

@@ -12,7 +12,6 @@ import pytest
 from orrery.cluster import default_config
 from orrery.kernel import SECOND, Input, in_korean
 from orrery.run.documents import new_run
-from orrery.runner import private_files
 from orrery.runner.journal_lines import line_of
 from orrery.runner.recording_files import Recorder, chapters_in, last_state
 from orrery.runner.refusals import Refusal
@@ -229,7 +228,7 @@ def test_on_macos_files_and_folders_are_synced_to_the_drive(folder: RunFolder, m
             raise failure[0]
         calls.append(command)
 
-    monkeypatch.setattr(private_files, "fcntl", SimpleNamespace(F_FULLFSYNC=51, fcntl=fcntl))
+    monkeypatch.setattr("orrery.system.files.fcntl", SimpleNamespace(F_FULLFSYNC=51, fcntl=fcntl))
     monkeypatch.delattr(os, "fdatasync")
     monkeypatch.setattr(os, "fsync", lambda descriptor: calls.append("fsync"))
     journal = Journal(folder)

@@ -69,7 +69,7 @@ def test_no_answer_leaves_before_its_input_is_on_the_disk(tmp_path: Path) -> Non
     for number in range(FAULTS):
         body = b'{"fault":"crash-process","component":"cp-1/kubelet"}'
         pipe.call(number + 2, "http", {"method": "POST", "path": "/fault", "query": "", "body": body})
-    process = RunProcess(forks=False)
+    process = RunProcess(is_alone=False)
     process.connect(pipe)
     process.serve(pipe)
     assert pipe.answered == FAULTS and len(folder.document().inputs) == FAULTS
@@ -88,7 +88,7 @@ def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback(
 
     monkeypatch.setattr(RunFolder, "inputs", after_deletion)
     pipe: Any = SlowPipe(folder)
-    process = RunProcess(forks=False)
+    process = RunProcess(is_alone=False)
     process.connect(pipe)
     with pytest.raises(SystemExit):
         process.serve(pipe)

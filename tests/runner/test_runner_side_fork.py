@@ -1,5 +1,6 @@
 """Side work in a fork: its result, its limit, and its end."""
 
+import json
 import mmap
 import os
 import signal
@@ -17,9 +18,12 @@ from orrery.teaching.exercises.side_work import DueWork
 pytestmark = [pytest.mark.integration, pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")]
 
 
-def begin(work: Callable[[Any], str]) -> tuple[SideFork, Mock]:
-    run = Mock()
-    return SideFork(run, DueWork(work, '["given up", 0]'), Mock(), lambda: None), run.exercise.kernel.inbox.take
+def begin(work: Callable[[Any], str]) -> SideFork:
+    return SideFork(Mock(), DueWork(work, '["given up", 0]'), lambda: None)
+
+
+def result_of(fork: SideFork) -> tuple[Any, ...]:
+    return tuple(json.loads(until(fork.result)))
 
 
 def forever(run: Any) -> str:
@@ -28,17 +32,15 @@ def forever(run: Any) -> str:
 
 
 def test_the_run_takes_a_long_result() -> None:
-    fork, take = begin(lambda run: f'["tried", "{"x" * 1_000_000}"]')
-    until(fork.is_over)
-    take.assert_called_once_with("tried", "x" * 1_000_000)
+    fork = begin(lambda run: f'["tried", "{"x" * 1_000_000}"]')
+    assert result_of(fork) == ("tried", "x" * 1_000_000)
 
 
 @pytest.mark.parametrize("work", [forever, lambda run: os._exit(1)])
 def test_work_without_a_result_is_given_up(work: Callable[[Any], str], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(side_fork, "LONGEST_S", 0.0)
-    fork, take = begin(work)
-    until(fork.is_over)
-    take.assert_called_once_with("given up", 0)
+    fork = begin(work)
+    assert result_of(fork) == ("given up", 0)
 
 
 @pytest.mark.parametrize(("growth", "result"), [(0, ("tried", 1)), (40 << 20, ("given up", 0))])
@@ -56,9 +58,8 @@ def test_only_what_the_work_adds_to_the_runs_memory_is_limited(
         let_pass(0.2)
         return '["tried", 1]'
 
-    fork, take = begin(work)
-    until(fork.is_over)
-    take.assert_called_once_with(*result)
+    fork = begin(work)
+    assert result_of(fork) == result
 
 
 def test_the_work_and_its_copies_end_with_the_run() -> None:
@@ -69,9 +70,9 @@ def test_the_work_and_its_copies_end_with_the_run() -> None:
         os.write(writing, b"+")
         return forever(run)
 
-    fork, _ = begin(work)
+    fork = begin(work)
     os.close(writing)
     with open(reading, "rb") as held_by_all:
-        assert held_by_all.read(2) == b"++" and not fork.is_over()
+        assert held_by_all.read(2) == b"++" and fork.result() is None
         fork.close()
         assert held_by_all.read() == b""

@@ -12,9 +12,10 @@ from real_tools import FOLDER, USUAL_VERSION
 PACKAGES = {
     "WebKitWebDriver": "webkit2gtk-driver", "column": "bsdextrautils", "envsubst": "gettext-base", "pgrep": "procps",
     "promtool": "prometheus", "xvfb-run": "xvfb", "kubectl": "kubernetes-client", "etcd": "etcd-server",
-    "etcdctl": "etcd-client",
+    "etcdctl": "etcd-client", "x86_64-w64-mingw32-ld": "binutils-mingw-w64-x86-64",
 }
 """Debian's, where the name differs."""
+FROM_CONDA = ("actionlint", "micromamba")
 
 
 def extend_path() -> None:
@@ -25,11 +26,12 @@ def extend_path() -> None:
 
 def program(name: str) -> str:
     """Its path."""
-    return shutil.which(name) or lacks(name, f"on Debian, install {PACKAGES.get(name, name)}")
+    remedy = "install it from conda-forge" if name in FROM_CONDA else f"on Debian, install {PACKAGES.get(name, name)}"
+    return shutil.which(name) or lacks(name, remedy)
 
 
 def lacks(name: str, remedy: str) -> NoReturn:
     reason = f"this machine has no {name}: {remedy}"
-    if os.environ.get("CI"):
+    if os.environ.get("CI") and name not in os.environ.get("ORRERY_MAY_LACK", "").split():
         pytest.fail(reason)
     pytest.skip(reason)

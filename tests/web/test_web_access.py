@@ -9,6 +9,7 @@ from typing import Any
 
 import httpx
 import pytest
+from fake_network import use_network
 from fake_runs import FakeRuns, application, browse
 from starlette.routing import WebSocketRoute
 from starlette.websockets import WebSocket
@@ -23,6 +24,7 @@ from orrery.server.web.access.guard import Guard
 from orrery.server.web.access.hosts import HostNames
 from orrery.server.web.access.log import outline_of_body, outline_of_command
 from orrery.server.web.access.people import MAX_REQUESTS, MAX_SOCKETS, ClassRole, People, Person
+from orrery.server.web.access.routes import qr_code
 from orrery.server.web.gateway import Gateway
 from orrery.server.web.kubeconfig import token_for
 from orrery.server.web.routes import ROUTES, Need, page_table, route_of
@@ -243,6 +245,21 @@ def test_the_qr_code_leads_to_the_address_that_others_use() -> None:
         assert picture.headers["content-type"].startswith("image/svg+xml") and "<path" in picture.text
 
     browse(classroom.app, visit, URL)
+
+
+def test_only_the_presenter_can_pick_another_address_of_this_machine(monkeypatch: pytest.MonkeyPatch) -> None:
+    use_network(monkeypatch, {"eth0": "10.1.1.1", "wlan0": "10.0.0.5"})
+    classroom, other = Classroom(), "http://10.1.1.1:8000"
+
+    async def visit(client: httpx.AsyncClient) -> None:
+        assert other not in (await client.get("/api/access")).text
+        assert (await client.get("/api/access/code.svg", params={"address": other})).status_code == 404
+        view = (await client.post("/api/access/presenter", json={"secret": classroom.secrets[-1]})).json()
+        assert view["addresses"] == [{"url": URL, "interface": "wlan0"}, {"url": other, "interface": "eth0"}]
+        assert (await client.get("/api/access/code.svg", params={"address": other})).content == qr_code(other)
+        assert (await client.get("/api/access/code.svg?address=http://example.org")).status_code == 404
+
+    browse(classroom.app, visit, "http://127.0.0.1:8000")
 
 
 def test_viewers_are_forgotten_before_presenters(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -5,10 +5,8 @@ import shutil
 from collections.abc import Iterator
 from typing import Any
 
-BROWSERS = (
-    "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "microsoft-edge",
-    "chromium-headless-shell", "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-)
+from orrery.system.browsers import BROWSERS
+
 ARGUMENTS = ["--no-sandbox", "--disable-quic", "--no-first-run", "--disable-background-networking",
              "--disable-component-update", "--disable-sync"]
 SIZE = {"width": 1920, "height": 1080}

@@ -10,6 +10,8 @@ import click
 
 from orrery import __version__
 from orrery.server.remote.cluster import RemoteError
+from orrery.system.console import escape_unprintable_output, expanded, is_closed_pipe
+from orrery.system.features import NeedsUnix, require_unix
 
 # Name and summary in `orrery --help`. The command itself is `command` in orrery/cli/commands/<name>.py.
 COMMANDS = {
@@ -27,6 +29,7 @@ COMMANDS = {
     "bench": "Run side-by-side benchmarks on this machine.",
     "atlas": "Play every atlas scene without a browser, and count how many pass.",
 }
+UNIX_ONLY = ("site", "check", "chaos", "bench")
 
 BAD_INPUT = 2
 INTERNAL_ERROR = 70  # EX_SOFTWARE of sysexits.h
@@ -43,6 +46,8 @@ class Commands(click.Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         if cmd_name not in COMMANDS:
             return None
+        if cmd_name in UNIX_ONLY:
+            require_unix(f"'orrery {cmd_name}'")
         module = importlib.import_module(f"orrery.cli.commands.{cmd_name}")
         command: click.Command = module.command
         return command
@@ -69,8 +74,9 @@ def run(arguments: Sequence[str]) -> int:
     if sys.stdout is None or sys.stderr is None:  # closed by the parent process
         nowhere = open(os.devnull, "w")  # noqa: SIM115  # for as long as the process lives
         sys.stdout, sys.stderr = sys.stdout or nowhere, sys.stderr or nowhere
+    escape_unprintable_output()
     try:
-        code = application.main(list(arguments), prog_name="orrery", standalone_mode=False)
+        code = application.main(expanded(arguments), prog_name="orrery", standalone_mode=False)
         sys.stdout.flush()
         return code if isinstance(code, int) else 0
     except click.exceptions.NoArgsIsHelpError as help_wanted:
@@ -81,15 +87,16 @@ def run(arguments: Sequence[str]) -> int:
         return _refuse(f"{place}: {mistake.format_message()} See '{place} --help'.")
     except click.ClickException as mistake:
         return _refuse(f"orrery: {mistake.format_message()}")
+    except NeedsUnix as refusal:
+        return _refuse(f"orrery: {refusal}")
     except RemoteError as error:
         return _refuse(f"orrery: {error}.")
     except (KeyboardInterrupt, click.Abort):
         return INTERRUPTED
-    except BrokenPipeError:  # `orrery run … | head`
-        _forget_output()
-        return 0
     except OSError as error:
         _forget_output()
+        if is_closed_pipe(error):  # `orrery run … | head`
+            return 0
         place = f" ({error.filename})" if error.filename else ""
         return _refuse(f"orrery: cannot write the result{place}: {error.strerror or error}.")
     except MemoryError:

@@ -14,6 +14,8 @@ from orrery.cli.headless import own_server
 from orrery.cli.options import checked_lesson
 from orrery.cli.preparation import prepare_sections
 from orrery.server.classroom.library import id_of
+from orrery.system.files import move
+from orrery.system.processes import known_signals
 from orrery.teaching.exercises.library import exercise_names
 from orrery.teaching.lessons.library import BUILT_IN, COURSE
 from orrery.teaching.lessons.outline import SCENE_PREFIX, Outline, Section, scene_lesson
@@ -64,7 +66,7 @@ def replacing(output: Path) -> Iterator[Path]:
         raise click.ClickException(f"the folder {output.parent} does not exist.")
     target, is_device = output.resolve(), output.exists() and not output.is_file()
     with ExitStack() as stack:
-        for number in (signal.SIGTERM, signal.SIGHUP):  # they clean up as Ctrl-C does, unless nohup ignores them
+        for number in known_signals("SIGTERM", "SIGHUP", "SIGBREAK"):  # clean up as for Ctrl-C, except under nohup
             if signal.getsignal(number) == signal.SIG_DFL:
                 stack.callback(signal.signal, number, signal.signal(number, signal.default_int_handler))
         try:
@@ -80,4 +82,4 @@ def replacing(output: Path) -> Iterator[Path]:
         if is_device:
             output.write_bytes(draft.read_bytes())
         else:
-            draft.replace(target)
+            move(draft, target)

@@ -2,19 +2,22 @@
 
 import math
 import os
-import resource
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from concurrent.futures import FIRST_COMPLETED, Executor, Future, ProcessPoolExecutor, wait
 from concurrent.futures.process import BrokenProcessPool
+from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from typing import NamedTuple
 
 from orrery.cli.grades import GradedFile
 from orrery.cli.players import start_worker
 from orrery.cli.progress import Progress
-from orrery.run.trials.forks import CopyLost, in_fork
+from orrery.run.trials.forks import CopyLost, has_fork, in_fork
 from orrery.runner.collector import collect_rarely
+from orrery.runner.helper_process import HelperProcess
+from orrery.system.limits import limit_cpu
 from orrery.teaching.exercises.grading import Grade, grade
 from orrery.teaching.exercises.hand_in import HandedAttempt
 from orrery.teaching.lessons.format import Exercise
@@ -116,32 +119,40 @@ def _submit(pool: Executor, replay: _Replay, longest_s: float) -> "Future[_Timed
 
 
 def _grade(exercise: Exercise, handed: HandedAttempt, runs_on_s: int, longest_s: float) -> _Timed:
-    """In a fork, so that a run that ends its process, or leaves memory behind, does not affect the next."""
-    def limited() -> str:
-        _end_after(math.ceil(longest_s) + 1)
-        return grade(exercise, handed, _cpu_s, runs_on_s, longest_s).model_dump_json()
-
+    """Grades an attempt in its own process, so that a run that crashes or leaks does not affect the next."""
     collect_rarely()
-    begun_s = _cpu_s()
+    work, used_s = partial(_grade_as_json, exercise, handed, runs_on_s, longest_s), 0.0
+    found = Grade(problem="the process replaying its actions failed; grade this file again")
     for _ in range(REPLAYS):
-        try:
-            found = Grade.model_validate_json(in_fork(limited))
-        except CopyLost:
-            found = Grade(problem="the process replaying its actions failed; grade this file again")
-            if _cpu_s() - begun_s < longest_s:
-                continue
-        break
-    used_s = _cpu_s() - begun_s
+        result, cpu_s = _in_own_process(work, math.ceil(longest_s) + 1)
+        used_s += cpu_s
+        if result is not None:
+            found = Grade.model_validate_json(result)
+        if result is not None or used_s >= longest_s:
+            break
     if found.problem and used_s >= longest_s:
         found = Grade(problem=f"replaying it takes more than {longest_s:.0f} s of CPU time; {_REMEDY}")
     return _Timed(found, used_s)
 
 
-def _end_after(cpu_s: int) -> None:
-    """Also a replay that never looks at the clock. Its copies inherit the limit."""
-    hard = resource.getrlimit(resource.RLIMIT_CPU)[1]
-    if hard == resource.RLIM_INFINITY or cpu_s < hard:
-        resource.setrlimit(resource.RLIMIT_CPU, (cpu_s, cpu_s))
+def _grade_as_json(exercise: Exercise, handed: HandedAttempt, runs_on_s: int, longest_s: float) -> str:
+    return grade(exercise, handed, _cpu_s, runs_on_s, longest_s).model_dump_json()
+
+
+def _in_own_process(work: Callable[[], str], most_cpu_s: int) -> tuple[str | None, float]:
+    """Returns the result, or None if the process crashed or exceeded the limit, and the CPU time that it used."""
+    def limited() -> str:
+        limit_cpu(most_cpu_s)
+        return work()
+
+    if not has_fork():
+        helper = HelperProcess(work, most_cpu_s=most_cpu_s)
+        helper.done.wait()
+        return helper.result, helper.cpu_s
+    result, begun_s = None, _cpu_s()
+    with suppress(CopyLost):
+        result = in_fork(limited)
+    return result, _cpu_s() - begun_s
 
 
 def _cpu_s() -> float:

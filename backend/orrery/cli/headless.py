@@ -2,22 +2,26 @@
 
 import json
 import os
-import select
+import queue
 import shutil
 import socket
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 import click
 import psutil
 
-from orrery.bench.chromium import BROWSERS
+from orrery.runner.private_files import write_all
+from orrery.system.browsers import BROWSERS, INSTALL_BROWSER, with_devtools_pipes
+from orrery.system.files import remove_folder
+from orrery.system.processes import family_of, start_child
 
 LONGEST_S = 900.0
 START_S = 60.0
@@ -33,8 +37,8 @@ def find_browser(named: str | None) -> str:
     found = next(filter(None, map(shutil.which, (named,) if named else BROWSERS)), None)
     if found is None:
         raise click.ClickException(
-            f"{named or 'Chrome, Chromium or Edge'} was not found: install a browser ('sudo apt install chromium' on "
-            "Debian, 'brew install --cask google-chrome' on macOS), or pass its path to --browser."
+            f"{named or 'Chrome, Chromium or Edge'} was not found: install a browser ({INSTALL_BROWSER}), or pass "
+            "its path to --browser."
         )
     return found
 
@@ -45,12 +49,15 @@ def own_server(arguments: Sequence[str]) -> Iterator[str]:
     with socket.create_server(("127.0.0.1", 0)) as one, socket.create_server(("127.0.0.1", 0)) as other:
         port, kube_port = one.getsockname()[1], other.getsockname()[1]
     command = [
-        sys.executable, "-m", "orrery.cli", "serve", "--no-data", "--etcd-ports=off", "--checkpoint-memory=0",
+        sys.executable, "-m", "orrery.cli", "serve", "--etcd-ports=off", "--checkpoint-memory=0",
         f"--port={port}", f"--kube-port={kube_port}", *arguments,
     ]
-    with started(command, stdout=subprocess.PIPE) as (server, errors):
+    with _scratch_folder() as data, started([*command, f"--data={data}"], stdout=subprocess.PIPE) as (server, errors):
         assert server.stdout is not None
-        if not select.select([server.stdout], [], [], START_S)[0] or not server.stdout.readline():
+        greeting = b""
+        with suppress(queue.Empty):
+            greeting = PipeReader(os.dup(server.stdout.fileno())).read(START_S)
+        if not greeting:
             raise click.ClickException(f"the server for the export did not start: {last_line(errors)}.")
         yield f"http://127.0.0.1:{port}/"
 
@@ -66,25 +73,56 @@ def exported(browser: str, address: str) -> str:
 def open_tab(browser: str, timeout_s: float, scale: float = 1) -> Iterator["Tab"]:
     """Starts a browser with one empty tab. `timeout_s` limits each wait for it. Raises ClickException."""
     with ExitStack() as stack:
-        profile = stack.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
-        ours, theirs = (stack.enter_context(end) for end in socket.socketpair())
-        # Chrome reads its commands from descriptor 3, and answers on 4. It refuses to run as root in its sandbox.
-        command = [
-            "sh", "-c", 'exec "$@" 3<&0 4>&0 </dev/null', "sh", browser, "--headless", "--remote-debugging-pipe",
-            "--no-first-run", "--disable-background-networking", f"--user-data-dir={profile}", *RENDERING,
-            *["--no-sandbox"] * (os.geteuid() == 0),
-        ]
-        _, errors = stack.enter_context(started(command, stdin=theirs, stdout=subprocess.DEVNULL))
-        theirs.close()
+        profile = stack.enter_context(_scratch_folder())
+        (its_input, our_output), (our_input, its_output) = os.pipe(), os.pipe()
+        requests, output = stack.enter_context(open(our_output, "wb", buffering=0)), PipeReader(our_input)
+        command, options = with_devtools_pipes([
+            browser, "--headless", "--no-first-run", "--disable-background-networking", f"--user-data-dir={profile}",
+            *RENDERING,
+        ], its_input, its_output)
+        try:
+            _, errors = stack.enter_context(started(command, **options))
+        except OSError as error:
+            raise click.ClickException(
+                f"{browser} did not start ({error.strerror}): choose another browser with --browser."
+            ) from None
+        finally:
+            os.close(its_input)
+            os.close(its_output)
         tab = None
         try:
-            tab = Tab(ours, timeout_s, scale)
+            tab = Tab(requests, output, timeout_s, scale)
             yield tab
         except BrowserGone:
             problem = "stopped unexpectedly" if tab else f"did not start ({last_line(errors)})"
             raise click.ClickException(
                 f"{browser} {problem}: try again, or choose another browser with --browser."
             ) from None
+
+
+class PipeReader:
+    """Reads a pipe in a thread, because Windows cannot wait for a pipe with a timeout. Closes it at its end."""
+
+    def __init__(self, descriptor: int) -> None:
+        self._pieces: queue.SimpleQueue[bytes] = queue.SimpleQueue()
+        threading.Thread(target=self._collect, args=(descriptor,), daemon=True).start()
+
+    def read(self, timeout_s: float) -> bytes:
+        """Returns the next piece, or b"" at the end. Raises queue.Empty after the timeout."""
+        until_s = time.monotonic() + timeout_s
+        while time.monotonic() < until_s:
+            with suppress(queue.Empty):
+                piece = self._pieces.get(timeout=0.2)  # on Windows, Ctrl-C does not interrupt the wait
+                if not piece:
+                    self._pieces.put(piece)
+                return piece
+        raise queue.Empty
+
+    def _collect(self, descriptor: int) -> None:
+        with suppress(OSError), open(descriptor, "rb", buffering=0) as pipe:
+            while piece := pipe.read(1 << 16):
+                self._pieces.put(piece)
+        self._pieces.put(b"")
 
 
 class BrowserGone(Exception):
@@ -94,8 +132,8 @@ class BrowserGone(Exception):
 class Tab:
     """A minimal client for Chrome's DevTools protocol, whose messages are JSON followed by a zero byte."""
 
-    def __init__(self, connection: socket.socket, timeout_s: float, scale: float) -> None:
-        self._connection, self._unread, self._timeout_s = connection, bytearray(), timeout_s
+    def __init__(self, requests: IO[bytes], output: "PipeReader", timeout_s: float, scale: float) -> None:
+        self._requests, self._output, self._unread, self._timeout_s = requests, output, bytearray(), timeout_s
         self._session: dict[str, str] = {}
         self._replies: list[Any] = []
         self.listeners: dict[str, Callable[[Any], object]] = {"Runtime.bindingCalled": self._replies.append}
@@ -109,7 +147,7 @@ class Tab:
     def call(self, method: str, **params: object) -> Any:
         request = json.dumps({"id": 1, "method": method, "params": params, **self._session})
         try:
-            self._connection.sendall(request.encode() + b"\0")
+            write_all(self._requests.fileno(), request.encode() + b"\0")
         except OSError:
             raise BrowserGone from None
         until_s = time.monotonic() + self._timeout_s
@@ -143,15 +181,12 @@ class Tab:
 
     def _read(self, until_s: float) -> Any:
         while (end := self._unread.find(0)) < 0:
-            self._connection.settimeout(max(0.01, until_s - time.monotonic()))
             try:
-                data = self._connection.recv(1 << 20)
-            except TimeoutError:
+                data = self._output.read(max(0.01, until_s - time.monotonic()))
+            except queue.Empty:
                 raise click.ClickException(
                     f"the browser did not respond within {self._timeout_s / 60:.0f} minutes: try again."
                 ) from None
-            except OSError:
-                data = b""
             if not data:
                 raise BrowserGone
             self._unread += data
@@ -166,11 +201,14 @@ class Tab:
 @contextmanager
 def started(command: Sequence[str], **streams: Any) -> Iterator[tuple["subprocess.Popen[bytes]", Path]]:
     """Yields a process and the file that holds its stderr. Afterwards, stops the process and its descendants."""
-    with tempfile.NamedTemporaryFile() as errors, subprocess.Popen(command, stderr=errors, **streams) as process:
+    with (
+        _scratch_folder() as folder, (folder / "errors").open("wb") as errors,
+        start_child(command, stderr=errors, **streams) as process,
+    ):
         try:
             yield process, Path(errors.name)
         finally:
-            family = psutil.Process(process.pid).children(recursive=True) if process.poll() is None else []
+            family = family_of(process.pid) if process.poll() is None else []
             process.terminate()
             if process.stdin:
                 process.stdin.close()
@@ -184,5 +222,15 @@ def started(command: Sequence[str], **streams: Any) -> Iterator[tuple["subproces
                         each.kill()
 
 
+@contextmanager
+def _scratch_folder() -> Iterator[Path]:
+    """Yields a temporary folder for a process that may need a moment to close its files."""
+    folder = Path(tempfile.mkdtemp(prefix="orrery-export-"))
+    try:
+        yield folder
+    finally:
+        remove_folder(folder)
+
+
 def last_line(errors: Path) -> str:
-    return (errors.read_text(errors="replace").strip().splitlines() or ["no reason given"])[-1].rstrip(".")
+    return (errors.read_text("locale", errors="replace").strip().splitlines() or ["no reason given"])[-1].rstrip(".")

@@ -58,7 +58,10 @@ def _shown(path: str) -> str:
     """Returns a path relative to the working directory if it is inside it, as CI systems expect."""
     if os.path.realpath(path) != os.path.realpath(os.path.normpath(path)):  # ".." after a symbolic link
         path = os.path.realpath(path)
-    relative = os.path.relpath(path or ".")
+    try:
+        relative = os.path.relpath(path or ".")
+    except ValueError:  # it is on another drive
+        relative = path
     return Path(os.path.normpath(path) if relative.startswith("..") else relative).as_posix()
 
 

@@ -5,13 +5,16 @@ from typing import TYPE_CHECKING
 
 import click
 
+from orrery.system import features
+
 if TYPE_CHECKING:
     from orrery.server.web.server import ServerOptions
 
 
 def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
     """Prints where the server can be reached, and by whom. Returns the address for this machine's browser."""
-    from orrery.server.web.access.hosts import HostNames, network_addresses
+    from orrery.server.web.access.hosts import HostNames
+    from orrery.server.web.access.invitation import invitation
 
     hosts = HostNames(options.host, options.allowed_hosts)
     here = hosts.for_clients("localhost")
@@ -24,12 +27,16 @@ def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
     if hosts.is_public and options.public_url is not None:
         click.echo(f"Other machines can also connect to port {options.port}, without the proxy.", err=True)
     elif hosts.is_public:
-        names = options.allowed_hosts or (network_addresses() if hosts.listens_everywhere else [here])
+        offered, advice = invitation(hosts)
+        names = options.allowed_hosts or [each.address for each in offered]
         others = " or ".join(f"http://{hosts.for_clients(name)}:{options.port}" for name in names)
-        click.echo(f"Other machines can connect{f' at {others}' if others else ''}. Everyone who does can {rights}.",
-                   err=True)
+        if advice:
+            click.echo(f"{advice} Everyone who connects can {rights}.", err=True)
+        else:
+            click.echo(f"Other machines can connect at {others}. Everyone who does can {rights}.", err=True)
     if options.is_class and options.worker is None:
-        click.echo("Students' clusters run on this machine. For a large class, add --in-browser.", err=True)
+        remedy = "add --in-browser" if features.IS_UNIX else "use --in-browser in WSL"
+        click.echo(f"Students' clusters run on this machine. For a large class, {remedy}.", err=True)
     if options.is_class:
         click.echo("For kubectl: download your branch's kubeconfig from the top of the page.", err=True)
     else:
@@ -43,13 +50,14 @@ def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
 
 def tell_presenter(options: "ServerOptions", secret: str) -> str:
     """Prints the private address that makes a presenter. Returns it."""
-    from orrery.server.web.access.hosts import HostNames, network_addresses
+    from orrery.server.web.access.hosts import HostNames
+    from orrery.server.web.access.invitation import invitation
 
     hosts = HostNames(options.host, options.allowed_hosts)
     page = options.public_url or f"http://{hosts.for_clients('localhost')}:{options.port}/"
     private = f"{page}#present={secret}"
     click.echo(f"To present, open this private address; it works once: {private}", err=True)
-    names = options.allowed_hosts or network_addresses()
+    names = [each.address for each in invitation(hosts).hosts]
     if hosts.listens_everywhere and names and options.public_url is None:
         click.echo(f"On another machine, use {hosts.for_clients(names[0])} instead of 127.0.0.1.", err=True)
     return private

@@ -44,7 +44,7 @@ class FilesBeside:
         if self.folder is None or not (self.folder / name).is_dir():
             raise found.error(f"{empty.path} was not provided; put the folder {name} beside this file")
         try:
-            listed = sorted(file for file in (self.folder / name).iterdir() if manifests.is_manifest(file.name))
+            listed = [one for one in sorted((self.folder / name).iterdir(), key=str) if manifests.is_manifest(one.name)]
             files = {empty.prefix + file.name: read_text(file) for file in listed if file.is_file()}
             manifests.load(plugin, files)
         except (OSError, NotText, manifests.BadAdmissionManifest) as error:

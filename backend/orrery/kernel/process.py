@@ -9,7 +9,7 @@ import types
 from collections import deque
 from collections.abc import Awaitable, Callable, Generator, Iterable
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
@@ -336,4 +336,4 @@ class Process:
 
 @lru_cache(maxsize=64)  # many lines have the same second
 def _second(unix_s: int) -> str:
-    return datetime.fromtimestamp(unix_s, UTC).isoformat()[:-6]
+    return (datetime(1970, 1, 1, tzinfo=UTC) + timedelta(seconds=unix_s)).isoformat()[:-6]

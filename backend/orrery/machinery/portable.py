@@ -12,13 +12,14 @@ import re
 import zlib
 from bisect import bisect_right
 from collections.abc import Iterable
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
 from functools import cache
 from http import HTTPStatus
 from importlib.resources import files
 from ipaddress import IPv4Address, IPv6Address
 from typing import Any
 
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _GZIP_HEADER = b"\x1f\x8b\x08\0\0\0\0\0\x02\x03"  # no name and time, best compression, Unix
 _RENAMED_STATUSES = {
     413: "Request Entity Too Large", 414: "Request-URI Too Long", 416: "Requested Range Not Satisfiable",
@@ -35,6 +36,14 @@ _REWORDED_ERRORS = (
 
 def gzipped(data: bytes) -> bytes:
     return _GZIP_HEADER + zlib.compress(data, 9, wbits=31)[len(_GZIP_HEADER):]
+
+
+def utc_time(unix_s: float) -> datetime:
+    """Converts Unix seconds, including those before 1970 and after 3000, which Windows refuses. Raises ValueError."""
+    try:
+        return _EPOCH + timedelta(seconds=unix_s)
+    except OverflowError:
+        raise ValueError("the year is out of range") from None
 
 
 def float_sum(values: Iterable[Any], /, start: Any = 0) -> Any:

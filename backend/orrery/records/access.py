@@ -7,6 +7,13 @@ from pydantic import Field
 from orrery.records.base import DisplayText, Model
 
 
+class JoinAddress(Model):
+    """An address at which other devices may be able to open the page."""
+
+    url: str
+    interface: str              # such as "Wi-Fi"; "" if it is not known
+
+
 class AccessView(Model):
     """GET /api/access: what this person may do. Without a class everybody is a presenter."""
 
@@ -16,6 +23,9 @@ class AccessView(Model):
     name: str                   # from the class list, or the one given last
     refusal: DisplayText        # why this person cannot act in a branch of others; "": they can
     address: str                # where others can open the page; "": nowhere
+    is_shared: bool             # the server was started for other devices, even if they cannot reach it
+    addresses: tuple[JoinAddress, ...]  # all that the presenter can choose from, starting with `address`
+    address_advice: DisplayText  # what is needed if there is no address
     student_id: str             # in the class list; "" without a code
     needs_code: bool            # to vote and to do exercises
     has_listed_name: bool       # the name cannot be changed

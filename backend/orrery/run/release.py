@@ -25,14 +25,14 @@ HOME = Path(orrery.__file__).parent
 @cache
 def release() -> str:
     """The version and a hash of the simulation's source, such as "0.1.0+5f0c2a9b71d3"."""
-    return (HOME / STAMP).read_text().split()[0] if (HOME / STAMP).exists() else _hash_of(PACKAGES, SOURCE)
+    return (HOME / STAMP).read_text("utf-8").split()[0] if (HOME / STAMP).exists() else _hash_of(PACKAGES, SOURCE)
 
 
 @cache
 def recording_release() -> str:
     """The same for all code that shapes a recording: also scenes, pictures, the pace and records."""
     if (HOME / STAMP).exists():
-        return (HOME / STAMP).read_text().split()[1]
+        return (HOME / STAMP).read_text("utf-8").split()[1]
     packages = sorted(path.parent.name for path in HOME.glob("*/__init__.py"))
     return _hash_of([package for package in packages if package not in ABOVE_RECORDINGS], (*SOURCE, *DATA))
 

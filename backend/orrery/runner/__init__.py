@@ -8,7 +8,8 @@
     run_folder       the journal of actions, from which a run continues after a crash
     recording_files  everything that the page was sent
     checkpoints      copies of the run at earlier instants
-    attempts         prepares exercises, and gives hints; `side_fork` tries their goals beside the run
+    attempts         prepares exercises, and gives hints; `side_fork` or `side_replay` tries their goals beside the run
+    helper_process   work in a new interpreter, on systems that cannot fork
     cores            how many cores may be used, within a container's CPU quota
     command_run      the run of `orrery run` and `orrery replay`, in the command's own process
 

@@ -5,15 +5,15 @@ Its argument is the memory that it and each of its forks may have, in bytes.
 
 import logging
 import os
-import resource
 import sys
 import time
-from contextlib import suppress
 
 from orrery.check.copiers import LocalCopier
 from orrery.check.page_requests import answer_check
 from orrery.runner.collector import collect_rarely, ignore_ended_clusters
 from orrery.runner.cores import usable_cores
+from orrery.system.limits import limit_memory
+from orrery.system.processes import lower_priority
 
 NICENESS = 5  # the runs that people watch come first
 
@@ -27,10 +27,9 @@ def _send(line: str) -> None:
 
 
 if __name__ == "__main__":
-    os.nice(NICENESS)
+    lower_priority(NICENESS)
     logging.getLogger("orrery.run").disabled = True  # the page says that a copy has failed
-    with suppress(ValueError, OSError):  # the system has a lower limit, or knows none
-        resource.setrlimit(resource.RLIMIT_DATA, (int(sys.argv[1]), int(sys.argv[1])))
+    limit_memory(int(sys.argv[1]))
     collect_rarely()
     ignore_ended_clusters()
     answer_check(sys.stdin.buffer.read(), LocalCopier(usable_cores()), int(time.time()), _send)

@@ -11,8 +11,6 @@ each checkpoint slows it down, so it takes few.
 """
 
 import contextlib
-import os
-import signal
 import socket
 from collections.abc import Callable, Iterator
 from time import monotonic, process_time
@@ -22,6 +20,7 @@ import psutil
 
 from orrery.kernel.units import SECOND
 from orrery.run.trials.forks import fork, resume_in_fork
+from orrery.system.processes import kill
 
 EVERY_S = 0.6  # computing time between two checkpoints, at least: they slow the run down by about a tenth
 NEAR_NS = 600 * SECOND  # from the present: here a branch begins within a second or two
@@ -57,8 +56,7 @@ class Checkpoint:
             self._orders.sendall(key.encode().ljust(PIECE))
             return self._orders.recv(1) == b"+"
         except TimeoutError:
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(self.process, signal.SIGKILL)
+            kill(self.process)
             return False
         except OSError:
             return False

@@ -12,6 +12,7 @@ from orrery.kernel import localized
 from orrery.kernel.units import MILLISECOND
 from orrery.runner.checksums import checked, with_checksum
 from orrery.runner.private_files import make_folder, replace_file
+from orrery.system.files import remove_file
 
 T = TypeVar("T")
 
@@ -45,7 +46,7 @@ def write_twice(path: Path, text: bytes) -> None:
     try:
         replace_file(copy_of(path), data, is_synced=False)
     except OSError:
-        copy_of(path).unlink(missing_ok=True)  # it would be out of date
+        remove_file(copy_of(path))  # it would be out of date
 
 
 def read_intact(path: Path, parse: Callable[[bytes], T]) -> T | None:

@@ -24,9 +24,8 @@ class RunPipe(Protocol):
 class ProcessPipe:
     """A `RunPipe` to another process."""
 
-    def __init__(self, address: str) -> None:
-        self._socket = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
-        self._socket.connect(address)
+    def __init__(self, connection: socket.socket) -> None:
+        self._socket = connection
         self._socket.setblocking(False)
         self._waiting: deque[memoryview] = deque()
         self._size = 0

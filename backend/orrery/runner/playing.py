@@ -9,8 +9,9 @@ from orrery.runner.live_run import LiveRun
 from orrery.runner.pipe import RunPipe
 from orrery.runner.run_folder import Journal, Position
 from orrery.runner.side_fork import SideFork
+from orrery.runner.side_replay import SideReplay
 from orrery.teaching.exercises.progress import progress_of
-from orrery.teaching.exercises.side_work import due_work, has_due_work, take_result
+from orrery.teaching.exercises.side_work import DueWork, due_work, has_due_work, take_result
 
 FRAME_S = 1 / 40  # between two frames while the clock runs
 IDLE_S = 0.25  # and while it is paused
@@ -26,7 +27,8 @@ class PlayingRun:
         self.run, self._journal, self._pipe, self._tell = run, journal, pipe, tell
         self._last_s = self._asked_s = monotonic()
         self._told: dict[str, object] = {"problem": ""}
-        self._side_fork: SideFork | None = None
+        self._side_work: SideFork | SideReplay | None = None
+        self._side_call: OpenCall
         self._has_asked_for_side_work = False
         run.kernel.inbox.on_input = journal.add
         run.batches.listeners.append(lambda batch: tell("batch", batch))
@@ -45,20 +47,23 @@ class PlayingRun:
     def step(self) -> None:
         run = self.run
         run.timers.run_due()
-        if self._side_fork is not None and self._side_fork.is_over():
-            self._side_fork = None
+        if self._side_work is not None and (result := self._side_work.result()) is not None:
+            self._side_work = None
+            take_result(run.exercise, result)
+            run.poke()
+            self._side_call.end()
         if run.take_poke() or monotonic() - self._last_s >= FRAME_S or run.runs_ahead:
             self._make_frame()
         self._journal.flush()
         recorder = run.batches.recorder
         self._tell_change("problem", self._journal.problem or (recorder.problem if recorder is not None else ""))
 
-    def do_side_work(self, call: OpenCall, release: Callable[[], object] | None) -> None:
-        """Does the work that is due: in a fork, which calls `release` first, or without that here."""
+    def do_side_work(self, call: OpenCall, start: Callable[[LiveRun, DueWork], SideFork | SideReplay] | None) -> None:
+        """Does the work that is due, in the process that `start` returns or else here. The call ends afterwards."""
         self._has_asked_for_side_work = False
         work = due_work(self.run.exercise)
-        if work is not None and release is not None:
-            self._side_fork = SideFork(self.run, work, call, release)
+        if work is not None and start is not None:
+            self._side_work, self._side_call = start(self.run, work), call
             return
         if work is not None:
             take_result(self.run.exercise, work(self.run.exercise))
@@ -75,15 +80,15 @@ class PlayingRun:
         exercise = self.run.exercise
         if exercise.attempt is not None:
             self._tell_change("attempt", progress_of(exercise.attempt).model_dump_json())
-        if self._side_fork is None and not self._has_asked_for_side_work and has_due_work(exercise):
+        if self._side_work is None and not self._has_asked_for_side_work and has_due_work(exercise):
             self._has_asked_for_side_work = True
             self._tell("side-work", None)
 
     def release(self) -> None:
         """Leaves the journal and the side work to the process that this one was copied from."""
         self._journal.release()
-        if self._side_fork is not None:
-            self._side_fork.close()
+        if isinstance(self._side_work, SideFork):
+            self._side_work.close()
 
     def close(self) -> None:
         self._journal.close()

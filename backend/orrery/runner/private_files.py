@@ -2,20 +2,14 @@
 
 import errno
 import os
-from contextlib import suppress
 from pathlib import Path
 from typing import IO
 
 from orrery.kernel.localized import localized
-
-try:
-    import fcntl
-except ImportError:  # Windows and Pyodide
-    fcntl = None  # type: ignore[assignment]
+from orrery.system.files import move, open_private, sync, sync_folder
 
 FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
 NOT_WRITABLE = (*FULL, errno.EROFS, errno.EIO, errno.EACCES, errno.EPERM)
-NOT_SUPPORTED = (errno.ENOTSUP, errno.EINVAL, errno.ENOTTY)
 
 
 class NotSaved(OSError):
@@ -45,11 +39,11 @@ def make_folder(path: Path) -> None:
 
 def create_file(path: Path) -> IO[bytes]:
     """An empty file, open for writing without a buffer."""
-    return os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb", buffering=0)
+    return os.fdopen(open_private(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC), "wb", buffering=0)
 
 
 def append_to(path: Path) -> IO[bytes]:
-    return os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600), "ab", buffering=0)
+    return os.fdopen(open_private(path, os.O_WRONLY | os.O_CREAT | os.O_APPEND), "ab", buffering=0)
 
 
 def replace_file(path: Path, data: bytes, *, is_synced: bool = True) -> None:
@@ -60,9 +54,9 @@ def replace_file(path: Path, data: bytes, *, is_synced: bool = True) -> None:
             write_all(file.fileno(), data)
             if is_synced:
                 sync(file.fileno())
-        partial.replace(path)
+        move(partial, path)
         if is_synced:
-            _sync_folder(path.parent)
+            sync_folder(path.parent)
     except OSError:
         partial.unlink(missing_ok=True)
         raise
@@ -72,33 +66,3 @@ def write_all(descriptor: int, data: bytes) -> None:
     view = memoryview(data)
     while view:
         view = view[os.write(descriptor, view) :]
-
-
-def sync(descriptor: int) -> None:
-    """What was written survives a power cut after this."""
-    if not _sync_drive(descriptor):
-        getattr(os, "fdatasync", os.fsync)(descriptor)
-
-
-def _sync_folder(path: Path) -> None:
-    with suppress(PermissionError):  # Windows cannot do this
-        folder = os.open(path, os.O_RDONLY)
-        try:
-            if not _sync_drive(folder):
-                os.fsync(folder)
-        finally:
-            os.close(folder)
-
-
-def _sync_drive(descriptor: int) -> bool:
-    """On macOS, fsync leaves data in the drive's cache. False on other systems, and on file systems without this."""
-    command = getattr(fcntl, "F_FULLFSYNC", None)
-    if command is None:
-        return False
-    try:
-        fcntl.fcntl(descriptor, command)
-    except OSError as error:
-        if error.errno not in NOT_SUPPORTED:
-            raise
-        return False
-    return True

@@ -1,9 +1,10 @@
-"""A run's process: ``python -m orrery.runner.process ADDRESS KEY PARENT``.
+"""A run's process: ``python -m orrery.runner.process KEY SERVER``. SERVER shows in a process list whose it is.
 
-It connects to the Unix socket ADDRESS, says KEY, and gets a call "open" with the folder of a run (`run_folder`). It
-replays the run up to the instant that it had reached, and then plays it. It ends when the connection does.
+It connects to the server (`orrery.system.connections`), says KEY, and gets a call "open" with the folder of a run
+(`run_folder`). It replays the run up to the instant that it had reached, and then plays it. It ends with its link.
 After the calls "boot" and "prepare" it waits with an exercise instead, and its copies are opened. After
-"boot-to-record" it waits with the default cluster, and its copies record sections.
+"boot-to-record" it waits with the default cluster, and its copies record sections. A waiting process that cannot fork
+becomes the copy itself, and the server starts another one.
 
 It has one thread. In each round of its loop it takes messages, advances the run, writes the journal, and only then
 sends what it has to say: so nothing that anybody has seen can be lost.
@@ -16,9 +17,9 @@ import signal
 import sys
 import warnings
 from collections.abc import Callable, Iterator
-from contextlib import closing, suppress
+from contextlib import closing
 from functools import cache
-from time import monotonic, sleep
+from time import monotonic
 
 from orrery.cluster import BootFailure, default_config
 from orrery.run.documents import RunDocument
@@ -36,26 +37,34 @@ from orrery.runner.playing import PlayingRun
 from orrery.runner.protocol import Kind, Messages, pack
 from orrery.runner.run_folder import Journal
 from orrery.runner.section_recorder import boot_to_record, record_section
-from orrery.runner.step_limit import begin_step, end_on_limit
+from orrery.runner.side_fork import SideFork
+from orrery.runner.side_replay import SideReplay
+from orrery.system.connections import LocalAddress, connect, remove_if_abandoned
+from orrery.system.limits import step_timer
+from orrery.system.processes import lower_priority
 from orrery.teaching.exercises.performing import ActionFailed
+from orrery.teaching.exercises.side_work import DueWork
 from orrery.teaching.lessons.outline import Section
 
 IDLE_S = 3600.0  # how long a process without an open run waits for messages
-WAIT_S = 0.05  # between two attempts to connect
+# The CPU time after which a step counts as hung, for example in a scheduler plugin's endless loop. The process then
+# exits, and the server replays the run. The longest steps take seconds, but on a busy machine a minute of wall time.
+MAX_STEP_S = 60.0
 JOB_S = 0.02  # computing time between two looks at the connection during a job
 BACKGROUND_NICENESS = 10
 
 
 class RunProcess:
     """Has one run, and answers the program at the other end of the pipe. `begin_step` is called before each step.
-    `forks`: it has an operating system's process to itself. `new_run` boots the cluster of a run that is opened."""
+    `is_alone`: it has an operating system's process to itself. `new_run` boots the cluster of an opened run."""
 
     def __init__(
-        self, begin_step: Callable[[], object] = lambda: None, *, forks: bool = True,
+        self, begin_step: Callable[[], object] = lambda: None, *, is_alone: bool = True,
         new_run: Callable[[RunDocument], LiveRun] = boot,
     ) -> None:
-        self._begin_step, self._new_run = begin_step, new_run
-        self._forks, self._checkpoints = forks and _can_fork(), Checkpoints(self._release)
+        self._begin_step, self._new_run, self._is_alone = begin_step, new_run, is_alone
+        self._forks, self._checkpoints = is_alone and _can_fork(), Checkpoints(self._release)
+        self._next_key = ""
         self._pipe: RunPipe
         self._server: CallServer
         self._left: list[CallServer] = []
@@ -77,14 +86,18 @@ class RunProcess:
             self._left.append(self._server)
         self._pipe, self._messages, self._job, self._playing = pipe, Messages(), None, None
         self._server = CallServer({
-            "open": self._open, "http": answer_general, "resume": _fork, "ping": OpenCall.end, "boot": self._boot,
-            "prepare": self._prepare, "boot-to-record": self._boot_to_record,
+            "open": self._open, "http": answer_general, "resume": self._copy, "ping": OpenCall.end,
+            "boot": self._boot, "prepare": self._prepare, "boot-to-record": self._boot_to_record,
             "record": lambda call: self._begin_job(_record(call, self._to_record)),
         }, pipe.send)
 
     def serve(self, pipe: ProcessPipe) -> None:
+        """Answers until the connection closes. Raises Resumed if this process must connect again as a copy."""
+        self._next_key = ""
         while not pipe.is_closed:
             self.take_turn(pipe.receive(self.wait_s()))
+        if self._next_key:
+            raise Resumed(self._next_key)
         self.end()
 
     def wait_s(self) -> float:
@@ -160,10 +173,10 @@ class RunProcess:
 
     def _play(self, opening: RunOpening) -> None:
         opening.continue_run()
-        run, journal, release = opening.run, Journal(opening.folder), self._release if self._forks else None
+        run, journal, start = opening.run, Journal(opening.folder), self._start_side_work if self._is_alone else None
         playing = self._playing = PlayingRun(run, journal, self._pipe, self._server.tell)
         self._server.operations |= {
-            **operations_of(run), "resume": self._resume, "side-work": lambda call: playing.do_side_work(call, release),
+            **operations_of(run), "resume": self._resume, "side-work": lambda call: playing.do_side_work(call, start),
             "continue": lambda call: self._begin_job(_continue(playing, call)),
         }
         self._take_checkpoint(run, at_once=not opening.document.until_ns)  # a new run can be copied from its beginning
@@ -175,6 +188,21 @@ class RunProcess:
         opening.call.end(result)
 
     # -- copies
+
+    def _copy(self, call: OpenCall) -> None:
+        """Lets a copy of this waiting process connect with a key; ends with False if no copy is left."""
+        if self._forks:
+            resume_in_fork(call.arguments["key"])
+            call.end(True)
+        elif self._next_key:
+            call.end(False)
+        else:
+            self._next_key = call.arguments["key"]
+            call.end(True)
+            self._server.tell("leaving", None)  # the server closes the connection, so that it misses no answer
+
+    def _start_side_work(self, run: LiveRun, work: DueWork) -> SideFork | SideReplay:
+        return SideFork(run, work, self._release) if self._forks else SideReplay(run, work)
 
     def _take_checkpoint(self, run: LiveRun, *, at_once: bool = False, present_ns: int = 0) -> None:
         """Takes one if it is due. `present_ns`: where a replay will end. Raises Resumed in a copy."""
@@ -202,8 +230,8 @@ class RunProcess:
 
 def _record(call: OpenCall, booted: LiveRun | None) -> Iterator[None]:
     """Records a section; the call's items are its files."""
-    if call.arguments["in_background"] and hasattr(os, "nice"):
-        os.nice(BACKGROUND_NICENESS)
+    if call.arguments["in_background"]:
+        lower_priority(BACKGROUND_NICENESS)
     section = Section.model_validate_json(call.arguments["section"])
     for file in record_section(section, call.arguments["seed"], booted):
         if file is not None:
@@ -222,13 +250,6 @@ def _continue(playing: PlayingRun, call: OpenCall) -> Iterator[object]:
     call.end(is_untouched)
 
 
-def _fork(call: OpenCall) -> None:
-    """Lets a copy of this process connect with a key; ends with False if this system cannot do that."""
-    if _can_fork():
-        resume_in_fork(call.arguments["key"])
-    call.end(_can_fork())
-
-
 @cache
 def _can_fork() -> bool:
     """Whether a forked process can compute: some systems have no forks, or end such a process."""
@@ -241,56 +262,33 @@ def _can_fork() -> bool:
         return False
 
 
-def _connected(address: str, parent: int) -> ProcessPipe:
-    """Waits until the server accepts connections. Ends this process if its parent has ended."""
-    while True:
-        try:
-            return ProcessPipe(address)
-        except OSError:
-            folder = os.path.dirname(address)
-            if os.getppid() != parent or not os.path.isdir(folder):
-                with suppress(OSError):
-                    os.rmdir(folder)
-                os._exit(0)
-            sleep(WAIT_S)
-
-
-def _remove_left(address: str) -> None:
-    """Removes the socket of a server that was killed, with its folder."""
-    try:
-        ProcessPipe(address).close()
-    except ConnectionRefusedError:
-        with suppress(OSError):  # another process does the same
-            os.unlink(address)
-            os.rmdir(os.path.dirname(address))
-    except OSError:
-        pass  # the server has removed it
-
-
-def main(address: str, key: str, parent: int) -> None:
-    """Serves runs until the connection closes. `parent`: the process that has started this one."""
+def main(address: LocalAddress, key: str) -> None:
+    """Serves runs until the connection closes."""
     # The program at the other end gets the same signal and decides what happens.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     logging.basicConfig(format="%(levelname)s: %(message)s")
     warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)
-    end_on_limit()
     collect_rarely()
     gc.freeze()
-    process = RunProcess(begin_step)
+    process = RunProcess(step_timer(MAX_STEP_S))
     while True:
-        pipe = _connected(address, parent)
+        try:
+            pipe = ProcessPipe(connect(address))
+        except OSError:  # the server has exited
+            break
         pipe.send(pack(Kind.NEWS, 0, "hello", {"key": key, "process": os.getpid()}))
         pipe.flush()
         process.connect(pipe)
         try:
             process.serve(pipe)
-            _remove_left(address)
-            os._exit(0)  # at once, because freeing a whole cluster takes seconds
+            break
         except Resumed as resumed:
             pipe.close()
             gc.freeze()  # a collection would copy all memory that it shares with the original
-            key, parent = resumed.args[0], os.getppid()
+            key = resumed.args[0]
+    remove_if_abandoned(address)
+    os._exit(0)  # at once, because freeing a whole cluster takes seconds
 
 
 if __name__ == "__main__":
-    main(sys.argv[1], sys.argv[2], int(sys.argv[3]))
+    main(LocalAddress.from_environment(), sys.argv[1])

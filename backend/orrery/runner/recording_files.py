@@ -29,6 +29,7 @@ from orrery.runner.checksums import checked, has_checksum, with_checksum
 from orrery.runner.damage import DAMAGED, clock_text, keep_original
 from orrery.runner.private_files import create_file, make_folder, replace_file, write_all
 from orrery.runner.refusals import Refusal
+from orrery.system.files import remove_file
 
 CHAPTER_BYTES = 448 << 10  # a browser reads and applies this in a few hundredths of a second
 KEPT_BYTES = 192 << 20
@@ -230,7 +231,7 @@ class Recorder:
                     chapter.keep_damaged()
                 path = _cut(chapter, self._until_ns, self.folder)
                 if path != chapter.path:
-                    chapter.path.unlink()
+                    remove_file(chapter.path)
             if path is not None:
                 self._add_closed(path)
         self._until_ns = FOREVER_NS
@@ -247,7 +248,8 @@ class Recorder:
         try:
             self._write(snapshot)
         except OSError:
-            self._path.unlink(missing_ok=True)  # nothing can be shown without its snapshot
+            self.release()
+            remove_file(self._path)  # nothing can be shown without its snapshot
             raise
         self._size = self._snapshot_size = len(snapshot)
         self._to_ns = now_ns
@@ -270,7 +272,7 @@ class Recorder:
         else:
             chapter.keep_damaged()
             path = _cut(chapter, FOREVER_NS, self.folder)
-        self._path.unlink()
+        remove_file(self._path)
         if path is not None:
             self._add_closed(path)
 
@@ -280,7 +282,7 @@ class Recorder:
         while kept > self._kept_bytes and len(self._sizes) > 1:
             oldest = next(iter(self._sizes))
             kept -= self._sizes.pop(oldest)
-            oldest.unlink(missing_ok=True)
+            remove_file(oldest)
 
 
 def copy_until(folder: Path, t_ns: int, target: Path) -> None:

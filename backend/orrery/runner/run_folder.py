@@ -30,9 +30,10 @@ from orrery.run.pace.controller import Mode
 from orrery.runner.checksums import with_checksum
 from orrery.runner.damage import joined, keep_original, read_intact, write_twice
 from orrery.runner.journal_lines import JournalSummary, incomplete_end, line_of, lines_in, summary_of
-from orrery.runner.private_files import NotSaved, append_to, create_file, make_folder, replace_file, sync, write_all
+from orrery.runner.private_files import NotSaved, append_to, create_file, make_folder, replace_file, write_all
 from orrery.runner.recording_files import chapters_in, check_last_chapter, copy_until, last_state, recording_loss
 from orrery.runner.run_header import RunHeader, read_header
+from orrery.system.files import open_private, overwrite_start, remove_file, remove_folder, sync
 
 POSITION_BYTES = 256
 PIECE = 1 << 20
@@ -246,7 +247,7 @@ class RunFolder:
         mark = self.path / "unfinished-recording"
         with suppress(OSError):
             if mark.exists():
-                shutil.rmtree(self.recording, ignore_errors=True)
+                remove_folder(self.recording)
             elif chapters_in(self.recording):
                 return True
             mark.touch(mode=0o600)
@@ -254,7 +255,7 @@ class RunFolder:
 
     def end_first_recording(self) -> None:
         with suppress(OSError):
-            (self.path / "unfinished-recording").unlink(missing_ok=True)
+            remove_file(self.path / "unfinished-recording")
 
 
 class Journal:
@@ -296,7 +297,7 @@ class Journal:
             return
         self._written = position
         try:
-            os.pwrite(self._files[1], _position(position), 0)
+            overwrite_start(self._files[1], _position(position))
             if monotonic() - self._synced_s >= SYNC_EVERY_S:
                 self._synced_s = monotonic()
                 sync(self._files[1])
@@ -330,8 +331,8 @@ class Journal:
             elif size:
                 file.truncate(path.stat().st_size - size)
         self._count, self._size = journal.intact + journal.lost, path.stat().st_size
-        position_file = os.open(folder.path / "position", os.O_WRONLY | os.O_CREAT, 0o600)
-        return os.open(path, os.O_WRONLY | os.O_APPEND), position_file
+        position_file = open_private(folder.path / "position", os.O_WRONLY | os.O_CREAT)
+        return open_private(path, os.O_WRONLY | os.O_APPEND), position_file
 
     def _write(self) -> None:
         if self._files is None:
@@ -339,7 +340,7 @@ class Journal:
         if self.problem:  # only a part may have been written
             os.ftruncate(self._files[0], self._size)
             if self._written is not None:
-                os.pwrite(self._files[1], _position(self._written), 0)
+                overwrite_start(self._files[1], _position(self._written))
                 sync(self._files[1])
         if self._waiting:
             data = b"".join(self._waiting)

@@ -15,9 +15,8 @@ from time import monotonic
 import psutil
 
 from orrery.run.trials.forks import fork
-from orrery.runner.calls import OpenCall
 from orrery.runner.live_run import LiveRun
-from orrery.teaching.exercises.side_work import DueWork, take_result
+from orrery.teaching.exercises.side_work import DueWork
 
 LONGEST_S = 180.0  # of wall time
 MOST_BYTES = 1 << 30  # that each of its processes may grow by: a fork begins with the run's size
@@ -27,31 +26,27 @@ PIECE = 256 << 10
 
 
 class SideFork:
-    """A fork that does side work. `call` ends when the run has the result. `release` closes the run's files."""
+    """A fork that does side work. `release` closes the run's files."""
 
-    def __init__(self, run: LiveRun, work: DueWork, call: OpenCall, release: Callable[[], object]) -> None:
-        self._run, self._work, self._call = run, work, call
+    def __init__(self, run: LiveRun, work: DueWork, release: Callable[[], object]) -> None:
+        self._run, self._work = run, work
         self._received = bytearray()
         self._socket, theirs = socket.socketpair()
         with theirs, contextlib.suppress(OSError):  # without a fork no result comes
             fork(lambda: self._lead(theirs, release))
         self._socket.setblocking(False)
 
-    def is_over(self) -> bool:
-        """Gives the run the result, if it has come."""
+    def result(self) -> str | None:
+        """Returns the work's result, or None while it is under way."""
         try:
             while piece := self._socket.recv(PIECE):
                 self._received += piece
         except BlockingIOError:
-            return False
+            return None
         except OSError:
             pass
         self.close()
-        result = self._received.decode() if self._received.endswith(b"\n") else self._work.otherwise
-        take_result(self._run.exercise, result)
-        self._run.poke()
-        self._call.end()
-        return True
+        return self._received.decode() if self._received.endswith(b"\n") else self._work.otherwise
 
     def close(self) -> None:
         """Closes the socket. When no process has it any more, the fork ends."""

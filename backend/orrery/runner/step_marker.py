@@ -13,6 +13,7 @@ from pathlib import Path
 from orrery.kernel import Kernel
 from orrery.runner.private_files import replace_file
 from orrery.runner.run_folder import SAME_STEP_NS
+from orrery.system.files import open_private, overwrite_start, remove_file
 
 NAME = "step"
 BLANK = b" " * 20
@@ -26,7 +27,7 @@ def take_step(folder: Path) -> int | None:
     try:
         replace_file(folder / NAME, BLANK, is_synced=False)
     except OSError:
-        (folder / NAME).unlink(missing_ok=True)  # the same number must not count twice
+        remove_file(folder / NAME)  # the same number must not count twice
     return step
 
 
@@ -39,7 +40,7 @@ class StepMarker:
         self._until_ns = kernel.now_ns + SAME_STEP_NS
         self._descriptor: int | None = None
         with suppress(OSError):
-            self._descriptor = os.open(self._path, os.O_WRONLY)
+            self._descriptor = open_private(self._path, os.O_WRONLY)
 
     @contextmanager
     def frame(self) -> Iterator[None]:
@@ -57,7 +58,7 @@ class StepMarker:
         if self._kernel.now_ns > self._until_ns:
             self.release()
             with suppress(OSError):
-                self._path.unlink()
+                remove_file(self._path)
 
     def release(self) -> None:
         """Leaves the file to another process."""
@@ -68,4 +69,4 @@ class StepMarker:
     def _write(self, data: bytes) -> None:
         if self._descriptor is not None:
             with suppress(OSError):  # then the step stays unknown, and no action is left out
-                os.pwrite(self._descriptor, data, 0)
+                overwrite_start(self._descriptor, data)

@@ -120,7 +120,8 @@
                 <button class="button small" disabled={run.branch === store.run?.branch} data-testid="run-open" onclick={() => look(run)}>{t(run.branch ? 'branch.show' : 'share.go')}</button>
                 <IconButton icon="yaml" label={t('branch.rename')} data-testid="run-rename" onclick={() => { name = run.name; naming = run.id; }} />
                 {#if deleting === run.id}
-                  <button class="button small danger" data-testid="run-delete-sure" onblur={() => (deleting = '')} onclick={() => remove(run)} {@attach (button) => button.focus()}>{t('runs.sure')}</button>
+                  <!-- Safari takes the focus from a button on mousedown, which would remove it before its click. -->
+                  <button class="button small danger" data-testid="run-delete-sure" onmousedown={(event) => event.preventDefault()} onblur={() => (deleting = '')} onclick={() => remove(run)} {@attach (button) => button.focus()}>{t('runs.sure')}</button>
                 {:else}
                   <IconButton icon="trash" label={t('act.delete')} disabled={run.branch !== null} data-testid="run-delete" onclick={() => remove(run)} />
                 {/if}

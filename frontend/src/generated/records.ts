@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 3631374b3e043b2c8211da9cb43c0cf41668e2f339aa657ad670719fcb036f15
+// schema sha256 6cf06505729bd493fcb73cdfcb588eef77c001175a4de66f5caee9f065385942
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -73,8 +73,11 @@ export interface RuleCheck {
  */
 export interface AccessView {
   address: string;
+  address_advice: Words | string;
+  addresses: JoinAddress[];
   has_listed_name: boolean;
   is_class: boolean;
+  is_shared: boolean;
   name: string;
   needs_code: boolean;
   person: string;
@@ -91,6 +94,16 @@ export interface AccessView {
 export interface Words {
   en: string;
   ko: string;
+}
+/**
+ * An address at which other devices may be able to open the page.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "JoinAddress".
+ */
+export interface JoinAddress {
+  interface: string;
+  url: string;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema

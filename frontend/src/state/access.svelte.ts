@@ -3,6 +3,7 @@ import { api } from './api';
 import { currentBranch } from './currentBranch.svelte';
 import { WITHOUT_CLASS } from '../backends/backend';
 import { backend } from '../backends/current';
+import { keepValue, keptValue } from '../model/kept';
 import { store } from './store.svelte';
 import { exercise } from './exercise.svelte';
 import type { BranchView } from '../wire';
@@ -13,6 +14,7 @@ export const NEEDS = ['act', 'branch', 'present', 'faults', 'repair', 'images', 
 export type Need = (typeof NEEDS)[number];
 
 const MARK = '#present=';
+const CHOSEN_ADDRESS = 'orrery.joinAddress';
 
 /** The presenter's secret in the page's address. It is removed from there, so that a projector does not show it. */
 export function takeSecret(): string | null {
@@ -36,6 +38,29 @@ class Access {
   joining = $state(false);
   /** The dialog that asks for a student's code is open. */
   enteringCode = $state(false);
+  private chosenAddress = $state.raw(keptValue(CHOSEN_ADDRESS));
+
+  /** The address to show the class: the presenter's choice while the server has it, or else the server's best guess. */
+  get joinAddress(): string {
+    return this.view.addresses.find(({ url }) => url === this.chosenAddress)?.url ?? this.view.address;
+  }
+
+  chooseAddress(url: string): void {
+    this.chosenAddress = url;
+    keepValue(CHOSEN_ADDRESS, url);
+  }
+
+  /** Adopts a choice that the presenter has made in another window. */
+  recallAddress(): void {
+    this.chosenAddress = keptValue(CHOSEN_ADDRESS);
+  }
+
+  /** Updates the addresses, and leaves the role as it is. */
+  async loadAddresses(): Promise<void> {
+    const { address, addresses, address_advice } = await api.access();
+    const view = { ...this.view, address, addresses, address_advice };
+    if (JSON.stringify(view) !== JSON.stringify(this.view)) this.view = view;
+  }
 
   get follows(): boolean {
     return this.view.is_class && this.view.role !== 'presenter' && this.following;
@@ -85,7 +110,7 @@ class Access {
       if (secret) {
         this.view = await api.present(secret);
         store.reconnect();
-        this.inviting = this.view.address !== '';
+        this.inviting = this.view.is_shared;
       }
     } finally {
       await this.load();

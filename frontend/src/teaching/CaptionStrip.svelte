@@ -136,7 +136,7 @@
               {t('teach.count', { count: question.count })}
             </b><span class="block" data-testid="page-count">
               {t('teach.pages', { count: playing?.desk?.pages ?? 0 })}
-            </span>{access.view.address.replace(/^\w+:\/\//, '')}{:else}<b class="text-brass">
+            </span>{access.joinAddress.replace(/^\w+:\/\//, '')}{:else}<b class="text-brass">
               {t('teach.hands')}
             </b>{/if}
           {#if question.round > 1}<b class="block">{t('teach.round', { round: question.round })}</b>{/if}

@@ -6,13 +6,12 @@ Source: Kubernetes, "Kubernetes z-pages" in its documentation.
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
-
 from orrery.apiserver.config import ApiServerConfig
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.requests import header
 from orrery.kernel import SECOND
 from orrery.machinery.objects import Document
+from orrery.machinery.portable import utc_time
 from orrery.machinery.time import format_time
 from orrery.machinery.wire import ApiResponse, StatusError
 
@@ -52,7 +51,7 @@ def _status(exchange: Exchange, version: str, started_ns: int) -> tuple[Document
     up_s = max(0, (exchange.process.wall_ns() - started_ns) // SECOND)
     binary = version.removeprefix("v")
     emulated = ".".join(binary.split(".")[:2])
-    started = datetime.fromtimestamp(started_ns // SECOND, UTC).ctime()
+    started = utc_time(started_ns // SECOND).ctime()
     fields = {
         "startTime": format_time(started_ns), "uptimeSeconds": up_s, "binaryVersion": binary,
         "emulationVersion": emulated, "paths": list(_LISTED),

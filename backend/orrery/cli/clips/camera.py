@@ -23,7 +23,8 @@ class Camera:
         for domain in ("Page", "Network"):
             tab.call(f"{domain}.enable")
         tab.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": "no-preference"}])
-        tab.call("Page.addScriptToEvaluateOnNewDocument", source=Path(__file__).with_name("clock.js").read_text())
+        clock = Path(__file__).with_name("clock.js").read_text("utf-8")
+        tab.call("Page.addScriptToEvaluateOnNewDocument", source=clock)
 
     def open(self, address: str) -> None:
         loaded: list[object] = []

@@ -10,6 +10,7 @@ import click
 import yaml
 
 from orrery.cli.options import plugin_option, read_plugins
+from orrery.system.console import writes_utf8
 
 if TYPE_CHECKING:
     from orrery.scheduler.explainer.cluster import LocatedObject, OfflineCluster
@@ -76,27 +77,19 @@ def command(
         return
     documents = [decided.decision.document() for decided in shown]
     if output == "json":
-        click.echo(json.dumps(documents, indent=2, ensure_ascii=False))
+        click.echo(json.dumps(documents, indent=2, ensure_ascii=not writes_utf8()))
     else:
-        click.echo(yaml.safe_dump(documents, sort_keys=False, allow_unicode=True, width=100), nl=False)
+        click.echo(yaml.safe_dump(documents, sort_keys=False, allow_unicode=writes_utf8(), width=100), nl=False)
 
 
 def _table(cluster: "OfflineCluster", shown: "list[PodDecision]") -> None:
     from orrery.cli.explain_table import AsciiSymbols, paragraphs
 
-    style = AsciiSymbols() if not _speaks_unicode() else None
+    style = None if writes_utf8() else AsciiSymbols()
     if not shown:
         click.echo("There are no Pods without a node.")
     for text in paragraphs(cluster, shown, style):
         click.echo(text)
-
-
-def _speaks_unicode() -> bool:
-    try:
-        "✓→·…".encode(sys.stdout.encoding or "ascii")
-    except (UnicodeError, LookupError):
-        return False
-    return True
 
 
 def _options(config_file: Path | None, plugins: tuple[Path, ...], scheduler: str | None) -> "ExplainOptions":
@@ -136,10 +129,10 @@ def _objects_in(file: str) -> "list[LocatedObject]":
 
     path = Path(file)
     if file != STANDARD_INPUT and os.path.isdir(file):
-        inside = sorted(each for each in path.iterdir() if each.suffix in SUFFIXES and each.is_file())
+        inside = sorted(str(each) for each in path.iterdir() if each.suffix in SUFFIXES and each.is_file())
         if not inside:
             raise click.ClickException(f"-f {file}: the folder has no files ending in {', '.join(SUFFIXES)}.")
-        return [placed for each in inside for placed in _objects_in(str(each))]
+        return [placed for each in inside for placed in _objects_in(each)]
     try:
         if file == STANDARD_INPUT:
             content = text.decoded(sys.stdin.buffer.read() if sys.stdin is not None else b"")

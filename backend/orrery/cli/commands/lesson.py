@@ -7,6 +7,8 @@ import click
 
 from orrery.cli.options import checked_lesson, read_lesson, seed_option
 from orrery.cli.progress import Progress
+from orrery.system.console import writes_utf8
+from orrery.system.features import require_unix
 
 SCHEMA_FILE = "lesson.schema.json"
 SHORT_FORMS = (
@@ -67,7 +69,7 @@ def names(name: str | None) -> None:
 @command.command()
 def schema() -> None:
     """Print the JSON Schema for lesson files."""
-    click.echo(_schema(), nl=False)
+    click.echo(_schema(as_ascii=not writes_utf8()), nl=False)
 
 
 @command.command()
@@ -175,6 +177,8 @@ def export(
     from orrery.cli.clips import encoding, lesson_clip
 
     is_clip = output.suffix.lower() in encoding.FORMATS
+    if is_clip:
+        require_unix("exporting a clip")
     if is_clip and handout:
         raise click.ClickException("a handout is an HTML page: omit --handout, or use a file name ending in .html.")
     if not is_clip and (steps is not None or theme or size or output.suffix.lower() in OTHER_VIDEOS):
@@ -195,8 +199,8 @@ def export(
     click.echo(f"Wrote {output} ({length}{megabytes:.1f} MB).")
 
 
-def _schema() -> str:
+def _schema(*, as_ascii: bool = False) -> str:
     from orrery.teaching.lessons.format import Lesson
 
     schema = {"$schema": "https://json-schema.org/draft/2020-12/schema", **Lesson.model_json_schema()}
-    return json.dumps(schema, indent=1, ensure_ascii=False) + "\n"
+    return json.dumps(schema, indent=1, ensure_ascii=as_ascii) + "\n"

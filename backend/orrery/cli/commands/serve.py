@@ -7,7 +7,6 @@ import os
 import socket
 import sys
 import threading
-import webbrowser
 from collections.abc import Coroutine
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
@@ -29,13 +28,17 @@ from orrery.cli.options import (
 from orrery.cli.start_message import log_actions, tell_addresses, tell_presenter
 from orrery.cli.values import ByteSize, EtcdPorts, HostName, PageUrl, Port
 from orrery.server.branches.first_process import begin as first_process_of_runs
+from orrery.system.browsers import open_in_browser
+from orrery.system.features import require_unix
+from orrery.system.limits import allow_open_files
+from orrery.system.sockets import check_free, new_event_loop
 
 if TYPE_CHECKING:
     from orrery.server.remote.machines import ClusterProcesses
     from orrery.server.web.access.public_url import PublicUrl
     from orrery.server.web.worker_files import WorkerFiles
 
-FILE_DESCRIPTORS = 16_384
+FILE_DESCRIPTORS = 16_384  # the usual 1,024 are too few for a class with its pages and clients
 MAX_EXIT_S = 1.5  # from the signal to the end
 
 
@@ -126,8 +129,8 @@ def command(
     is open, the main branch runs in real time and responds to clients immediately; other branches wait for a client.
     "fastest" runs as fast as the machine allows.
     """
-    if sys.platform == "win32":
-        raise click.ClickException("the server needs Linux or macOS: on Windows, start it in WSL.")
+    if in_browser:
+        require_unix("--in-browser")
     if in_browser and not is_class:
         raise click.UsageError("--in-browser is for a class: add --class, or build a site with 'orrery site'.")
     if (placement or failure) and not sources:
@@ -169,7 +172,7 @@ def command(
         if not is_class:
             page.open(address)
 
-    _raise_file_limit()
+    allow_open_files(FILE_DESCRIPTORS)
     if is_class or public_url or not is_loopback(host):
         log_actions()
     click.echo("Booting the cluster ...", err=True)
@@ -213,7 +216,8 @@ def _run(serving: Coroutine[object, object, None]) -> None:
     from orrery.server.branches.run_store import StoreError
 
     try:
-        asyncio.run(_until_ended(serving))
+        with asyncio.Runner(loop_factory=new_event_loop) as runner:
+            runner.run(_until_ended(serving))
     except OSError as error:
         place = f"{error.filename}: " if error.filename else ""
         raise click.ClickException(f"the server has stopped: {place}{error.strerror or error}.") from None
@@ -225,17 +229,6 @@ def _machines(address: str) -> "ClusterProcesses":
     from orrery.server.remote.machines import ClusterProcesses
 
     return ClusterProcesses(address)
-
-
-def _raise_file_limit() -> None:
-    """Raises the limit of open files, which is often 1,024: too few for a class with its pages and clients."""
-    with contextlib.suppress(ImportError, OSError, ValueError):  # some systems have no such limit
-        import resource
-
-        now, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-        wanted = FILE_DESCRIPTORS if most == resource.RLIM_INFINITY else min(FILE_DESCRIPTORS, most)
-        if now != resource.RLIM_INFINITY and now < wanted:
-            resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, most))
 
 
 async def _until_ended(serving: Coroutine[object, object, None]) -> None:
@@ -260,24 +253,20 @@ def _exit() -> None:
 def _check_free(host: str, port: int, option: str) -> None:
     """Raises ClickException if the server cannot listen on the address."""
     try:
-        family, kind, protocol, _, address = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[0]
-    except OSError:
+        check_free(host, port)
+    except socket.gaierror:
         raise click.ClickException(f"--host {host} is not an address of this machine.") from None
-    with socket.socket(family, kind, protocol) as probe:
-        if os.name == "posix":
-            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        try:
-            probe.bind(address)
-        except PermissionError:
-            raise click.ClickException(
-                f"this account is not allowed to use port {port}: choose one above 1023 with {option}."
-            ) from None
-        except OSError as error:
-            if error.errno == errno.EADDRINUSE:
-                text = f"port {port} on {host} is in use: stop the other program, or choose another port with {option}."
-            else:
-                text = f"cannot listen on --host {host}: {error.strerror}."
-            raise click.ClickException(text) from None
+    except PermissionError:
+        other = "one above 1023" if port <= 1023 else "another one"  # Windows reserves ranges for Hyper-V
+        raise click.ClickException(
+            f"this account is not allowed to use port {port}: choose {other} with {option}."
+        ) from None
+    except OSError as error:
+        if error.errno == errno.EADDRINUSE:
+            text = f"port {port} on {host} is in use: stop the other program, or choose another port with {option}."
+        else:
+            text = f"cannot listen on --host {host}: {error.strerror}."
+        raise click.ClickException(text) from None
 
 
 class _OpenOnce:
@@ -289,11 +278,4 @@ class _OpenOnce:
     def open(self, address: str) -> None:
         if self._wanted:
             self._wanted = False
-            _open(address)
-
-
-def _open(address: str) -> None:
-    """Opens the page in a browser, if there is a screen."""
-    if sys.platform.startswith("linux") and not (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY")):
-        return
-    threading.Thread(target=webbrowser.open, args=(address,), name="open the page", daemon=True).start()
+            threading.Thread(target=open_in_browser, args=(address,), name="open the page", daemon=True).start()

@@ -6,7 +6,6 @@ pkg/controller/cronjob.
 
 from __future__ import annotations
 
-from datetime import datetime
 from typing import Any
 
 from orrery.controllers.common import reports
@@ -31,6 +30,7 @@ from orrery.machinery.objects import (
     owner_reference,
     uid_of,
 )
+from orrery.machinery.portable import utc_time
 from orrery.machinery.resources import CRONJOBS, JOBS
 from orrery.machinery.time import format_date, format_time, parse_time
 from orrery.machinery.wire import StatusError
@@ -205,7 +205,7 @@ def _with_active(status: Document, active: list[Document]) -> Document:
 def job_for(cron_job: Document, due_s: int) -> Document:
     """The Job for a scheduled time."""
     template = cron_job["spec"]["jobTemplate"]
-    local = datetime.fromtimestamp(due_s, time_zone(cron_job["spec"].get("timeZone"))).isoformat()
+    local = utc_time(due_s).astimezone(time_zone(cron_job["spec"].get("timeZone"))).isoformat()
     metadata: Document = {
         "name": f"{name_of(cron_job)}-{due_s // 60}", "namespace": namespace_of(cron_job),
         "annotations": {**annotations_of(template), SCHEDULED: local.replace("+00:00", "Z")},

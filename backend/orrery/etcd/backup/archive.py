@@ -17,7 +17,6 @@ from __future__ import annotations
 import struct
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime
 
 from orrery.etcd.backup.snapshot_file import DatabaseContents
 from orrery.etcd.disk import encoding
@@ -27,6 +26,7 @@ from orrery.etcd.mvcc.store import KeyVersion
 from orrery.etcd.requests.kv import KeyValue
 from orrery.etcd.requests.watch import WatchEvent
 from orrery.kernel import MICROSECOND, SECOND
+from orrery.machinery.portable import utc_time
 
 MAX_RECORD_BYTES = 64 << 20
 _HEAD = struct.Struct("<II")
@@ -171,4 +171,4 @@ def revision_at(records: Sequence[Archived], time_ns: int) -> int:
 def clock(time_ns: int) -> str:
     """An instant as text, to the microsecond."""
     whole, rest = divmod(time_ns, SECOND)
-    return f"{datetime.fromtimestamp(whole, UTC):%Y-%m-%dT%H:%M:%S}.{rest // MICROSECOND:06}Z"
+    return f"{utc_time(whole):%Y-%m-%dT%H:%M:%S}.{rest // MICROSECOND:06}Z"

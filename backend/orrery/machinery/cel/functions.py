@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Callable, Mapping, Sequence
-from datetime import UTC, datetime, timedelta, timezone
+from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING, Any
 
 from orrery.machinery.cel import kubernetes, lists, texts
@@ -27,6 +27,7 @@ from orrery.machinery.cel.values import (
 )
 from orrery.machinery.expressions import regex
 from orrery.machinery.expressions.cron import time_zone
+from orrery.machinery.portable import utc_time
 from orrery.machinery.time import parse_go_duration, parse_time
 
 if TYPE_CHECKING:
@@ -190,7 +191,7 @@ def _bytes(value: Any) -> bytes:
 
 
 def _moment(value: Timestamp, zone: str = "UTC") -> datetime:
-    moment = datetime.fromtimestamp(0, UTC) + timedelta(microseconds=value.ns // 1000)
+    moment = utc_time(0) + timedelta(microseconds=value.ns // 1000)
     if zone in ("UTC", ""):
         return moment
     sign = -1 if zone.startswith("-") else 1

@@ -14,6 +14,7 @@ from datetime import UTC, datetime, timedelta, tzinfo
 from functools import lru_cache
 from zoneinfo import ZoneInfo
 
+from orrery.machinery.portable import utc_time
 from orrery.machinery.time import parse_go_duration
 
 _MONTHS = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"]
@@ -57,8 +58,8 @@ class Schedule:
         if self.every_s:
             return unix_s + self.every_s
         at = unix_s - unix_s % 60 + 60
-        last = datetime.fromtimestamp(at, zone).year + _MAX_YEARS
-        while (local := datetime.fromtimestamp(at, zone)).year <= last:
+        last = utc_time(at).astimezone(zone).year + _MAX_YEARS
+        while (local := utc_time(at).astimezone(zone)).year <= last:
             midnight = local.replace(hour=0, minute=0, fold=0)
             if local.month not in self.months:
                 at = int((midnight.replace(day=1) + timedelta(days=32)).replace(day=1).timestamp())

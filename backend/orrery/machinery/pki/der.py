@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import NamedTuple
 
+from orrery.machinery.portable import utc_time
+
 BOOLEAN, INTEGER, BIT_STRING, OCTET_STRING, OID, UTF8, UTC_TIME, LONG_TIME = 1, 2, 3, 4, 6, 12, 23, 24
 SEQUENCE, SET = 0x30, 0x31
 _LAST_UTC_YEAR = 2049
@@ -51,7 +53,7 @@ def identifier(dotted: str) -> bytes:
 
 def moment(unix_s: int) -> bytes:
     """A point in time."""
-    date = datetime.fromtimestamp(unix_s, UTC)
+    date = utc_time(unix_s)
     short = date.year <= _LAST_UTC_YEAR
     text = date.strftime("%y%m%d%H%M%SZ" if short else "%Y%m%d%H%M%SZ")
     return element(UTC_TIME if short else LONG_TIME, text.encode())

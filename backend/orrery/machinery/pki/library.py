@@ -5,7 +5,7 @@ from __future__ import annotations
 import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
-from datetime import UTC, datetime
+from datetime import datetime
 from functools import lru_cache
 from ipaddress import ip_address
 from typing import Any
@@ -19,7 +19,7 @@ from cryptography.x509.oid import NameOID
 
 from orrery.machinery.pki import plain
 from orrery.machinery.pki.contents import ENCIPHERMENT, PURPOSES, SIGNATURE, CertificateSubject, X509Certificate
-from orrery.machinery.portable import address_text
+from orrery.machinery.portable import address_text, utc_time
 
 try:
     _ECDSA = ec.ECDSA(hashes.SHA256(), deterministic_signing=True)
@@ -111,7 +111,7 @@ def _name(subject: CertificateSubject) -> x509.Name:
 
 
 def _moment(unix_s: int) -> datetime:
-    return datetime.fromtimestamp(unix_s, UTC).replace(tzinfo=None)
+    return utc_time(unix_s).replace(tzinfo=None)
 
 
 # -- reading

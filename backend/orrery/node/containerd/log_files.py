@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterable
-from datetime import UTC, datetime
 from functools import partial
 from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
-from orrery.machinery.portable import gzipped
+from orrery.machinery.portable import gzipped, utc_time
 from orrery.machinery.time import format_time
 from orrery.machinery.workloads.runtimes import DOCKER, kind_on
 from orrery.node.containerd.log import Log
@@ -82,7 +81,7 @@ def _rotated_files(log: Log, path: str) -> dict[str, Callable[[], str]]:
     """The older files, named after the second of their rotation. All but the newest of them are compressed."""
     files: dict[str, Callable[[], str]] = {}
     for first_ns, end_ns, _ in reversed(log.rotated):
-        name = f"{path}.{datetime.fromtimestamp(end_ns // SECOND, UTC):%Y%m%d-%H%M%S}{'.gz' if files else ''}"
+        name = f"{path}.{utc_time(end_ns // SECOND):%Y%m%d-%H%M%S}{'.gz' if files else ''}"
         files[name] = partial(_rotated_text, log, first_ns, end_ns, compressed=bool(files))
     return files
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from contextlib import suppress
-from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
 from orrery.kernel import MILLISECOND, SECOND, DiskFull
+from orrery.machinery.portable import utc_time
 
 if TYPE_CHECKING:
     from orrery.node.containerd.running import Running
@@ -22,7 +22,7 @@ def log_calls(running: Running, calls: Mapping[str, int]) -> None:
     host, user = running.host, running.interior.files.user
     numbers = [number for name, number in calls.items() if name in running.interior.logged_calls]
     program, wall_ns = next(iter(running.behaviour.argv), ""), host.wall_ns()
-    now, up_ns = datetime.fromtimestamp(wall_ns // SECOND, UTC), host.kernel.now_ns - host.booted_ns
+    now, up_ns = utc_time(wall_ns // SECOND), host.kernel.now_ns - host.booted_ns
     with suppress(DiskFull):
         if host.disk.exists(SYSLOG) and host.disk.size_bytes(SYSLOG) > _LARGEST:
             host.disk.write(SYSLOG, b"")

@@ -4,11 +4,11 @@ tools do, or delete them."""
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import UTC, datetime
 from typing import NamedTuple
 
 from orrery.kernel import SECOND, Host, LocalizedText, localized
 from orrery.machinery.ip_families import IPV4, IPV6, family_of
+from orrery.machinery.portable import utc_time
 from orrery.node.proxy import Netfilter, hns, ipsets, iptables, iptables_list, ipvs, nft
 from orrery.node.proxy.config import IPTABLES, IPVS, KERNELSPACE, NFTABLES, USERSPACE
 from orrery.node.proxy.conntrack import Tracked
@@ -95,7 +95,7 @@ def _iptables_save(call: RuleCall, family: str = IPV4) -> int:
     wanted = words[words.index("-t") + 1] if "-t" in words[:-1] else ""
     if wanted and wanted not in _TABLES:
         return _no_such_table(call, f"{_IPTABLES[family]}-save", wanted)
-    now = datetime.fromtimestamp(call.host.wall_ns() // SECOND, UTC).ctime()
+    now = utc_time(call.host.wall_ns() // SECOND).ctime()
     for name, chains in _tables(call, family).items():
         if wanted in ("", name):
             text, tool = iptables.save({name: chains}), f"{_IPTABLES[family]}-save {_IPTABLES_VERSION}"

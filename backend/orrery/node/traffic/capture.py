@@ -8,13 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import UTC, datetime
 from ipaddress import ip_address
 
 from orrery.kernel import SECOND, Event, Host, MessageDropped, MessageReceived, MessageSent, RpcError, TraceEvent, sleep
 from orrery.kernel.trace import json_of
 from orrery.machinery.ip_families import without_port
-from orrery.machinery.portable import address_text
+from orrery.machinery.portable import address_text, utc_time
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.wire import ephemeral, ports
 from orrery.userland.dns import DNS_PORT, DnsAnswer, DnsQuery, question_size
@@ -158,7 +157,7 @@ class PacketCapture:
         if self._has_enough or self._interface not in ("any", interface) or not self._keeps(packet):
             return
         wall_ns = self._kernel.hosts[self._host].wall_ns()
-        when = datetime.fromtimestamp(wall_ns // SECOND, UTC)
+        when = utc_time(wall_ns // SECOND)
         where = f"{interface:<5} {direction:<3} " if self._interface == "any" else ""
         stamp = f"{when:%H:%M:%S}.{wall_ns % SECOND // 1000:06d} " * self._has_times
         for text in self._described(packet, interface)[: self._most - self._count if self._most else None]:

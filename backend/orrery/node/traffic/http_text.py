@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
 from typing import NamedTuple
 
 from orrery.machinery.encoding.bodies import JSON, encode_body
 from orrery.machinery.encoding.byte_text import bytes_of
+from orrery.machinery.portable import utc_time
 from orrery.machinery.wire import ApiResponse
 from orrery.userland.http import MAX_HEAD, HttpPage, further_headers
 
@@ -74,7 +74,7 @@ def response_text(request: ReceivedRequest, page: HttpPage, wall_ns: int) -> str
         *([f"Server: {page.server}"] if page.server else []),
         *([f"Location: {page.location}"] if page.location else []),
         *(f"{name.title()}: {value}" for name, value in page.headers),
-        f"Date: {datetime.fromtimestamp(wall_ns // 10**9, UTC):%a, %d %b %Y %H:%M:%S} GMT",
+        f"Date: {utc_time(wall_ns // 10**9):%a, %d %b %Y %H:%M:%S} GMT",
         f"Content-Type: {media_type(page.text)}",
         f"Content-Length: {len(bytes_of(page.text))}",
         f"Connection: {'keep-alive' if request.keeps_open else 'close'}",

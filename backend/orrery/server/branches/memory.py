@@ -61,10 +61,10 @@ def _total_bytes() -> int:
 def _of_containers() -> Iterator[tuple[int, int]]:
     for folder, limit, used, cache in CONTAINERS:
         try:
-            limit_bytes, used_bytes = int((folder / limit).read_text()), int((folder / used).read_text())
+            limit_bytes, used_bytes = int((folder / limit).read_text("utf-8")), int((folder / used).read_text("utf-8"))
         except (OSError, ValueError):  # no container, or "max": no limit
             continue
         with suppress(OSError, ValueError):
-            lines = map(str.split, (folder / "memory.stat").read_text().splitlines())
+            lines = map(str.split, (folder / "memory.stat").read_text("utf-8").splitlines())
             used_bytes -= sum(int(size) for name, size in lines if name in cache)
         yield limit_bytes, used_bytes

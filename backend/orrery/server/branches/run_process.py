@@ -1,24 +1,22 @@
 """Starts processes for runs, and connects with them.
 
 One process is started with a new interpreter; it imports everything and then only forks: a new process for each run,
-within milliseconds. Where that does not work, each run gets an interpreter of its own.
+within milliseconds. If it cannot fork, it takes the next run itself, and another interpreter starts in its place.
 """
 
 import asyncio
 import secrets
-import shutil
-import tempfile
 from collections.abc import Callable
 from contextlib import suppress
-from pathlib import Path
 from typing import Any
 
 from orrery.runner.protocol import Kind, pack
 from orrery.runner.run_folder import RunFolder
 from orrery.server.branches.connection import RunConnection, RunLost
-from orrery.server.branches.first_process import FirstProcess, begin, reap_orphans
+from orrery.server.branches.first_process import FirstProcess, begin
 from orrery.server.branches.memory import is_enough_for_a_branch
 from orrery.server.branches.watchdog import Watchdog
+from orrery.system.processes import reap_orphans
 
 CHECK_S = 0.2
 START_S = 60.0  # for a process to connect; a busy machine needs a while
@@ -74,6 +72,8 @@ class ProcessLink(asyncio.Protocol):
         if name == "hello":
             self.number = data["process"]
             self._greet(self, data["key"])
+        elif name == "leaving":
+            self.end()
         else:
             self.on_news(name, data)
 
@@ -88,26 +88,27 @@ class RunProcesses:
     def __init__(self, early: FirstProcess | None = None) -> None:
         reap_orphans()
         self._early = early
-        self._folder = early.folder if early is not None else Path(tempfile.mkdtemp(prefix="orrery-"))
-        self._address = str(self._folder / "runs")
+        self._listener = early.listener if early is not None else None
         self._expected: dict[str, asyncio.Future[ProcessLink]] = {}
-        self._server: asyncio.Server | None = None
         self._first: asyncio.Future[ProcessLink] | None = None
 
     def has_room(self, starting: int) -> bool:
         """Whether another run fits. `starting`: how many are being made, and do not have their memory yet."""
         return is_enough_for_a_branch(starting)
 
-    async def fork_server(self) -> ProcessLink:
+    def fork_server(self) -> "asyncio.Future[ProcessLink]":
+        """Returns the process that new ones are copied from, and starts it if there is none."""
         if self._first is None or (self._first.done() and self._has_ended(self._first)):
             self._first = asyncio.ensure_future(self._execute())
-        return await asyncio.shield(self._first)
+            self._first.add_done_callback(self._has_ended)  # retrieves an error that nobody waits for
+        return self._first
 
     async def start(self) -> ProcessLink:
         """A new process without a run. Raises RunLost."""
-        first = await self.fork_server()
+        first = await asyncio.shield(self.fork_server())
         with suppress(RunLost):
             if (process := await self._fork(first, 0)) is not None:
+                self.fork_server()
                 return process
         return await self._execute()
 
@@ -121,9 +122,8 @@ class RunProcesses:
     def close(self) -> None:
         if self._first is not None and self._first.done() and not self._has_ended(self._first):
             self._first.result().end()
-        if self._server is not None:
-            self._server.close()
-        shutil.rmtree(self._folder, ignore_errors=True)
+        if self._listener is not None:
+            self._listener.close()
 
     async def _fork(self, process: ProcessLink, t_ns: int) -> ProcessLink | None:
         key = secrets.token_urlsafe(16)
@@ -139,11 +139,9 @@ class RunProcesses:
             self._expected.pop(key, None)
 
     async def _execute(self) -> ProcessLink:
-        if self._server is None:
-            loop = asyncio.get_running_loop()
-            self._server = await loop.create_unix_server(lambda: ProcessLink(self._watch), self._address)
-        process, self._early = self._early or begin(self._folder), None
-        connected = self._expect(process.key)
+        process, self._early = self._early or begin(self._listener), None
+        self._listener, connected = process.listener, self._expect(process.key)
+        await self._listener.serve(lambda: ProcessLink(self._watch))
         while not connected.done() and process.process.poll() is None:
             await asyncio.wait((connected,), timeout=CHECK_S)
         if not connected.done():

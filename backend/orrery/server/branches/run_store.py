@@ -38,11 +38,8 @@ from orrery.runner.run_folder import RunFolder
 from orrery.runner.run_header import LATER_FORMAT
 from orrery.server.branches.branch import MAIN
 from orrery.server.branches.server_state import BranchState, ServerState
-
-try:
-    import fcntl
-except ImportError:  # Windows: a run is not protected from other servers
-    fcntl = None  # type: ignore[assignment]
+from orrery.system.files import remove_file
+from orrery.system.locks import FolderLock, lock_folder
 
 FORMAT = {"orrery": "data/1"}
 MAX_BYTES = 4 << 30
@@ -75,7 +72,7 @@ class RunStore:
         self._runs = root / "runs"
         self._most_bytes = most_bytes
         self._trim_after_s = 0.0
-        self._locks: dict[str, int] = {}  # file descriptors, by the run's id
+        self._locks: dict[str, FolderLock] = {}  # by the run's id
         self._opened: dict[str, RunFolder] = {}  # with the damage that was found before they are taken
         self.on_open: Callable[[RunFolder], object] = lambda folder: None
         make_folder(self._runs)
@@ -120,13 +117,13 @@ class RunStore:
         return folder.id in self._locks
 
     def release(self, folder: RunFolder) -> None:
-        descriptor = self._locks.pop(folder.id, None)
-        if descriptor is not None:
-            os.close(descriptor)
+        lock = self._locks.pop(folder.id, None)
+        if lock is not None:
+            lock.release()
 
     def close(self) -> None:
-        for descriptor in self._locks.values():
-            os.close(descriptor)
+        for lock in self._locks.values():
+            lock.release()
         self._locks.clear()
 
     # -- continuing after a crash
@@ -138,8 +135,8 @@ class RunStore:
     def forget_server(self, main: RunFolder) -> None:
         """Deletes server.json, because the server has stopped or has another main run."""
         with suppress(OSError):
-            (main.path / SERVER).unlink(missing_ok=True)
-            copy_of(main.path / SERVER).unlink(missing_ok=True)
+            remove_file(main.path / SERVER)
+            remove_file(copy_of(main.path / SERVER))
 
     def left_by_crash(
         self, seed: int, config: ClusterConfig, address: str, *, new: bool = False
@@ -239,9 +236,9 @@ class RunStore:
             with suppress(OSError, ValueError):
                 if folder.id in self._locks:
                     continue
-                if is_attempt and (descriptor := lock_folder(folder.path)) is not None:
+                if is_attempt and (lock := lock_folder(folder.path)) is not None:
                     shutil.rmtree(folder.recording, ignore_errors=True)
-                    os.close(descriptor)
+                    lock.release()
                     sizes[folder.id] = _sizes(folder.path)
                 elif not is_attempt and not folder.header().named and self._lock(folder):
                     self._remove(folder)
@@ -280,18 +277,17 @@ class RunStore:
     def _lock(self, folder: RunFolder) -> bool:
         """Whether this server may use the run. Raises OSError."""
         if folder.id not in self._locks:
-            descriptor = lock_folder(folder.path)
-            if descriptor is None:
+            lock = lock_folder(folder.path)
+            if lock is None:
                 return False
-            self._locks[folder.id] = descriptor
+            self._locks[folder.id] = lock
         return True
 
     def _remove(self, folder: RunFolder) -> None:
         """Deletes a locked run. It disappears at once, also if this is interrupted."""
-        copy_of(folder.path / "run.json").unlink(missing_ok=True)
-        (folder.path / "run.json").unlink(missing_ok=True)
-        shutil.rmtree(folder.path, ignore_errors=True)
-        self.release(folder)
+        remove_file(copy_of(folder.path / "run.json"))
+        remove_file(folder.path / "run.json")
+        self._locks.pop(folder.id).remove_folder()
 
     def _view(self, folder: RunFolder, branches: Mapping[str, str], size: int) -> StoredRun | None:
         """The run's entry in the list; None if it was deleted meanwhile."""
@@ -323,10 +319,10 @@ class RunStore:
         if folder.id in self._locks:
             return False
         with suppress(OSError):
-            descriptor = lock_folder(folder.path)
-            if descriptor is None:
+            lock = lock_folder(folder.path)
+            if lock is None:
                 return True
-            os.close(descriptor)
+            lock.release()
         return False
 
 
@@ -348,18 +344,6 @@ def _server_state(text: bytes) -> ServerState:
     if not re.fullmatch(rf"{MAIN}:{RUN_ID.pattern}( (b|own-)\d+:{RUN_ID.pattern})*", ids):
         raise ValueError(ids)
     return state
-
-
-def lock_folder(path: Path) -> int | None:
-    """The descriptor of a folder's lock; None if another server has it. Raises OSError."""
-    descriptor = os.open(path / "lock", os.O_RDWR | os.O_CREAT, 0o600)
-    try:
-        if fcntl is not None:
-            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        os.close(descriptor)
-        return None
-    return descriptor
 
 
 def _cluster_name(config: Mapping[str, object] | None) -> str:

@@ -1,6 +1,6 @@
 """Notices a process that does not answer, and ends it if it does not compute either, or takes too much memory.
 
-One that computes may only be slow; it has a limit of its own (`orrery.runner.step_limit`). Looks are counted instead of
+One that computes may only be slow; it has a limit of its own (`orrery.runner.process`). Looks are counted instead of
 time, so that nothing is ended because the whole machine has slept.
 
 The memory is watched from outside, because a limit of the operating system would raise MemoryError in whichever
@@ -8,18 +8,18 @@ simulated component happens to run, and the run would continue differently than 
 """
 
 import asyncio
-import os
-import signal
 from collections.abc import Callable
 from contextlib import suppress
 
 import psutil
 
+from orrery.system.processes import activity_of, kill
+
 LOOK_S = 1.0
 SILENT = 4  # looks without a message, after which people are told
 IDLE = 8  # further looks in a row at which the process does not compute, after which it is ended
 MEMORY_LOOK_S = 0.2  # a process can take about 300 MB in this time
-BUSY_STATES = (psutil.STATUS_RUNNING, psutil.STATUS_DISK_SLEEP)  # it computes, or waits for a processor or the disk
+MOST_SILENT_CPU_S = 300.0  # for a hang inside C code, which the limit of a step cannot interrupt on Windows
 
 
 class Watchdog:
@@ -34,6 +34,7 @@ class Watchdog:
         self._on_change = on_change
         self._process = 0
         self._looks = self._idle_looks = 0
+        self._cpu_s = self._silent_from_cpu_s = 0.0
         self._watching: list[asyncio.Task[None]] = []
 
     def begin(self, process: int) -> None:
@@ -63,8 +64,7 @@ class Watchdog:
         """Kills the process, unless it is on another machine or has ended."""
         if self._watching:
             self.has_ended_it = True
-            with suppress(ProcessLookupError):
-                os.kill(self._process, signal.SIGKILL)
+            kill(self._process)
 
     async def _watch(self) -> None:
         while not self.has_ended_it:
@@ -73,11 +73,18 @@ class Watchdog:
             if self._looks == 2:  # nothing has come since the last look
                 self._ask()
             elif self._looks > SILENT:
-                self._set_silent(True)
-                is_busy = await asyncio.to_thread(_is_busy, self._process)
-                self._idle_looks = 0 if is_busy else self._idle_looks + 1
-                if self._idle_looks >= IDLE:
-                    self.end_if_silent()
+                activity = await asyncio.to_thread(activity_of, self._process)
+                if self._looks > SILENT:  # it has not answered meanwhile
+                    self._judge_silence(*(activity or (self._cpu_s, True)))
+
+    def _judge_silence(self, cpu_s: float, is_runnable: bool) -> None:
+        if not self.is_silent:
+            self._silent_from_cpu_s = self._cpu_s = cpu_s
+            self._set_silent(True)
+        self._idle_looks = 0 if is_runnable or cpu_s > self._cpu_s else self._idle_looks + 1
+        self._cpu_s = cpu_s
+        if self._idle_looks >= IDLE or cpu_s - self._silent_from_cpu_s > MOST_SILENT_CPU_S:
+            self.end_now()
 
     async def _watch_memory(self, most_bytes: int) -> None:
         with suppress(psutil.Error):  # it has ended
@@ -91,11 +98,3 @@ class Watchdog:
         if is_silent != self.is_silent:
             self.is_silent = is_silent
             self._on_change()
-
-
-def _is_busy(process: int) -> bool:
-    """Whether the process computes; True also if the system does not tell."""
-    try:
-        return psutil.Process(process).status() in BUSY_STATES
-    except psutil.Error:
-        return True

@@ -15,7 +15,8 @@ from itertools import count
 from pathlib import Path
 
 from orrery.runner.private_files import make_folder, replace_file
-from orrery.server.branches.run_store import lock_folder
+from orrery.system.files import remove_file
+from orrery.system.locks import LOCK_FILE, FolderLock, lock_folder
 
 PEOPLE, LESSONS = "people.json", "lessons.json"
 
@@ -27,31 +28,39 @@ class ClassFolder:
     def __init__(
         self, data: Path, port: int, *, is_class: bool, state: Path | None, say: Callable[[str], object]
     ) -> None:
-        self._path, self._lock = _own_folder(data / "classes", port)
-        self.people, self.lessons = self._path / PEOPLE, self._path / LESSONS
+        self._lock = _own_folder(data / "classes", port)
         if state is not None:
             for name, target in (("class", self.people), ("lessons", self.lessons)):
                 _move(state / f"{name}-{port}.json", target, say)
-        if [each.name for each in self._path.iterdir()] == ["lock"]:
-            self._continue_last(is_class, say)
+        if [each.name for each in self._lock.path.iterdir()] == [LOCK_FILE]:
+            self._continue_last(port, is_class, say)
+
+    @property
+    def people(self) -> Path:
+        return self._lock.path / PEOPLE
+
+    @property
+    def lessons(self) -> Path:
+        return self._lock.path / LESSONS
 
     def close(self) -> None:
-        os.close(self._lock)
+        self._lock.release()
 
-    def _continue_last(self, is_class: bool, say: Callable[[str], object]) -> None:
+    def _continue_last(self, port: int, is_class: bool, say: Callable[[str], object]) -> None:
         """Continues the latest class. A server without a class leaves the students of a class where they are."""
+        own = self._lock.path
         others = [
-            path for path in self._path.parent.iterdir()
-            if _written_s(path) and (is_class or not (path / PEOPLE).exists())
+            path for path in own.parent.iterdir() if _written_s(path) and (is_class or not (path / PEOPLE).exists())
         ]
         for path in sorted(others, key=lambda each: ((each / PEOPLE).exists(), _written_s(each)), reverse=True):
+            lock = None
             with suppress(FileNotFoundError):  # another server has taken it meanwhile
-                if (lock := lock_folder(path)) is None:
-                    continue
-                (self._path / "lock").unlink()
-                path.replace(self._path)
-                os.close(self._lock)
-                self._lock = lock
+                lock = lock_folder(path)
+            if lock is not None:
+                self._lock.release()
+                remove_file(own / LOCK_FILE)
+                own.rmdir()
+                self._lock = lock.move_folder(own) or _own_folder(own.parent, port)
                 say(
                     f"This server is reusing the votes and students from port {path.name}. To start afresh, use a "
                     "different --data folder.",
@@ -59,14 +68,14 @@ class ClassFolder:
                 return
 
 
-def _own_folder(classes: Path, port: int) -> tuple[Path, int]:
-    """The folder of this server's class. Servers at different addresses can have the same port."""
+def _own_folder(classes: Path, port: int) -> FolderLock:
+    """Locks the folder of this server's class. Servers at different addresses can have the same port."""
     numbers = count(2)
     path = classes / str(port)
     while True:
         make_folder(path)
         if (lock := lock_folder(path)) is not None:
-            return path, lock
+            return lock
         path = classes / f"{port}-{next(numbers)}"
 
 

@@ -36,17 +36,23 @@ class Recorders:
         """A process for the call "record". Raises RunLost."""
         if config == default_config():
             self.expect(seed)
-            with suppress(RunLost, RunCallFailed):
-                booted = await asyncio.shield(self._booted) if self._booted is not None else None
-                if booted is not None and (copy := await self._manager.processes.resume(booted, 0)) is not None:
-                    return copy
-            self.close()  # the next section tries again
+            if self._booted is not None and (copy := await self._copy_of(self._booted)) is not None:
+                return copy
         return await self._manager.processes.start()
 
     def close(self) -> None:
         if self._booted is not None:
             self._booted.add_done_callback(_end)
         self._booted = None
+
+    async def _copy_of(self, booting: "asyncio.Task[ProcessLink]") -> ProcessLink | None:
+        """Returns a copy of the booted process. If that has failed or become the copy, the next section boots again."""
+        copy = None
+        with suppress(RunLost, RunCallFailed):
+            copy = await self._manager.processes.resume(await asyncio.shield(booting), 0)
+        if booting is self._booted and (copy is None or booting.result().connection.is_lost):
+            self.close()
+        return copy
 
     async def _boot(self, seed: int) -> ProcessLink:
         process = await self._manager.processes.start()

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from orrery.run.release import recording_release
 from orrery.runner.private_files import make_folder, replace_file
+from orrery.system.files import move, remove_file
 from orrery.teaching.lessons.outline import Section
 
 MOST_BYTES = 500 << 20
@@ -47,7 +48,7 @@ class SectionCache:
                 files = {name: archive.read(name) for name in archive.namelist()}
         except Exception:  # zipfile has many errors for damaged files
             with suppress(OSError):
-                path.unlink()
+                remove_file(path)
             return None
         with suppress(OSError):
             os.utime(path)
@@ -62,7 +63,7 @@ class SectionCache:
         make_folder(self.folder)
         own = self._path(key).with_suffix(f".{os.getpid()}")  # another server may write the same section
         replace_file(own, data.getvalue(), is_synced=False)
-        own.replace(self._path(key))
+        move(own, self._path(key))
         self._trim()
 
     def _trim(self) -> None:
@@ -73,7 +74,7 @@ class SectionCache:
         total = sum(size for _, size, _ in found)
         for _, size, path in sorted(found)[:-1]:
             if total > self._most_bytes:
-                path.unlink(missing_ok=True)
+                remove_file(path)
                 total -= size
 
     def _path(self, key: str) -> Path:

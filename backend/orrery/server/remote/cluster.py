@@ -5,6 +5,7 @@ import socket
 from typing import Any
 
 from orrery.run.release import release
+from orrery.system.features import require_unix
 
 REACHED_WITHIN_S = 5.0
 OLDEST_RAY = (2, 61)  # earlier ones ask for no token unless RAY_AUTH_MODE is set, and before 2.52 never
@@ -16,7 +17,8 @@ class RemoteError(Exception):
 
 
 def connect(address: str) -> Any:
-    """The module `ray`, connected with the cluster at HOST:PORT. Raises RemoteError."""
+    """The module `ray`, connected with the cluster at HOST:PORT. Raises RemoteError or NeedsUnix."""
+    require_unix("--ray")
     try:
         import ray
         from ray.exceptions import AuthenticationError

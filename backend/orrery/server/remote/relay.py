@@ -17,6 +17,7 @@ from orrery.run.release import release
 from orrery.server.branches.first_process import begin
 from orrery.server.branches.memory import is_enough_for_a_branch
 from orrery.server.remote.run_files import FileChange, RunFiles, Written, unpack
+from orrery.system.listener import LocalListener
 
 PIECE = 256 << 10
 MAX_WAITING = 64  # pieces; then runs wait with what they say
@@ -56,7 +57,7 @@ class Relay:
         self._processes: dict[int, RelayedProcess] = {}
         self._count = 0
         self._outputs: asyncio.Queue[RunOutput] = asyncio.Queue(MAX_WAITING)
-        self._server: asyncio.Server | None = None
+        self._listener = LocalListener(self._root)
 
     async def machine(self) -> tuple[str, str, bool]:
         """Its name, its release of Orrery, and whether there is enough memory for another run."""
@@ -64,9 +65,8 @@ class Relay:
 
     async def play(self, key: str) -> None:
         """Starts a process that connects with this key, and waits until it ends."""
-        if self._server is None:
-            self._server = await asyncio.start_unix_server(self._relay, str(self._root / "runs"), limit=PIECE)
-        await asyncio.to_thread(begin(self._root, key).process.wait)
+        await self._listener.serve(lambda: asyncio.StreamReaderProtocol(asyncio.StreamReader(PIECE), self._relay))
+        await asyncio.to_thread(begin(self._listener, key).process.wait)
 
     async def open_folder(self, connection: int, packed: RunFiles) -> str:
         """Makes the folder of the run that a process is to open; returns its path here."""
@@ -100,7 +100,7 @@ class Relay:
         return taken
 
     async def close(self) -> None:
-        shutil.rmtree(self._root, ignore_errors=True)
+        self._listener.close()
 
     async def _relay(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         self._count += 1

@@ -63,7 +63,7 @@ def bundle(static: Path) -> dict[str, Any] | None:
         manifest = static / "build" / "manifest.json"
     if not manifest.is_file():
         return None
-    chunks = json.loads(manifest.read_text())
+    chunks = json.loads(manifest.read_text("utf-8"))
     entry = chunks.get(ENTRY) or next((chunk for chunk in chunks.values() if chunk.get("isEntry")), None)
     if entry is None:
         return None

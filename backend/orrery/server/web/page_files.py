@@ -11,6 +11,11 @@ from starlette.datastructures import Headers
 from starlette.types import Scope
 
 COMPRESSED = (".js", ".css")
+# On Windows, Python takes media types from the registry, where .js is often text/plain. Browsers refuse such scripts.
+MEDIA_TYPES = {
+    ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8", ".svg": "image/svg+xml; charset=utf-8",
+    ".json": "application/json", ".woff2": "font/woff2",
+}
 OF_THE_PLAIN_FILE = ("content-length", "accept-ranges")
 
 
@@ -20,8 +25,8 @@ class PageFiles(StaticFiles):
     ) -> Response:
         response = super().file_response(full_path, stat_result, scope, status_code)
         path, asked = Path(full_path), Headers(scope=scope)
-        if response.headers.get("content-type", "").endswith("+xml"):
-            response.headers["content-type"] += "; charset=utf-8"
+        if "content-type" in response.headers and path.suffix in MEDIA_TYPES:
+            response.headers["content-type"] = MEDIA_TYPES[path.suffix]
         if path.suffix not in COMPRESSED:
             return response
         response.headers["vary"] = "accept-encoding"

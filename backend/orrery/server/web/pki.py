@@ -75,6 +75,18 @@ def person_certificate(folder: Path, name: str) -> tuple[bytes, bytes]:
     return certificate.public_bytes(serialization.Encoding.PEM), _key_bytes(key)
 
 
+def self_signed(name: str) -> tuple[bytes, bytes]:
+    """Returns a new self-signed certificate for a name or address, and its key, as PEM."""
+    key = ec.generate_private_key(ec.SECP256R1())
+    subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, name)])
+    certificate = (
+        _builder(subject, subject, key.public_key(), 10 * VALID_DAYS)
+        .add_extension(x509.SubjectAlternativeName([_general_name(name)]), critical=False)
+        .sign(key, hashes.SHA256())
+    )
+    return certificate.public_bytes(serialization.Encoding.PEM), _key_bytes(key)
+
+
 @lru_cache(maxsize=256)
 def name_in(certificate: str, ca_pem: bytes) -> str:
     """The common name in a client certificate of our authority; "" if it is of another one, or has expired."""

@@ -2,7 +2,6 @@
 
 import asyncio
 import contextlib
-import shutil
 import signal
 import socket
 import tempfile
@@ -42,6 +41,8 @@ from orrery.server.web.pki import Credentials, credentials, person_certificate, 
 from orrery.server.web.streams.protocol import StreamProtocol
 from orrery.server.web.unsaved import UnsavedChanges
 from orrery.server.web.worker_files import WorkerFiles
+from orrery.system.files import remove_folder
+from orrery.system.processes import known_signals
 from orrery.teaching.lessons.format import Lesson
 
 CLUSTER_NAMES = ("kubernetes", "kubernetes.default", "kubernetes.default.svc")
@@ -148,7 +149,7 @@ async def serve(
         manager.stop()
         loop.call_soon_threadsafe(end)
 
-    handlers = {name: signal.signal(name, interrupt) for name in (signal.SIGINT, signal.SIGTERM)}
+    handlers = {name: signal.signal(name, interrupt) for name in known_signals("SIGINT", "SIGTERM", "SIGBREAK")}
     await manager.start(new=options.new)
     if manager.is_continued:
         say(
@@ -180,7 +181,7 @@ async def serve(
         folder.close()
         manager.close()
         if temporary is not None:
-            shutil.rmtree(temporary, ignore_errors=True)
+            await asyncio.to_thread(remove_folder, temporary)  # meanwhile, the runs exit and close their files
         for name, handler in handlers.items():
             signal.signal(name, handler)
 
@@ -237,5 +238,6 @@ class ServerCertificate:
 
 
 def _certificate_names(options: ServerOptions) -> list[str]:
+    """Returns this server's names. A certificate cannot contain a computer's name if that is in Hangul."""
     named = (*LOOPBACK_NAMES, *CLUSTER_NAMES, options.host, socket.gethostname(), *options.allowed_hosts)
-    return [name for name in dict.fromkeys(named) if name not in ("", *EVERY_ADDRESS)]
+    return [name for name in dict.fromkeys(named) if name.isascii() and name not in ("", *EVERY_ADDRESS)]

@@ -111,7 +111,7 @@ class ClusterWorld:
 
     def install(self) -> None:
         """Create the workloads."""
-        self.create(parse_yaml(OBJECTS.read_text()))
+        self.create(parse_yaml(OBJECTS.read_text("utf-8")))
 
     def create(self, objects: Iterable[Document]) -> None:
         api = self.connect()

@@ -63,7 +63,7 @@ class MemoryPipe(asyncio.Transport):
 
 class RunTask:
     def __init__(self, ahead: BootedAhead, on_end: Callable[["RunTask"], object]) -> None:
-        self.process = RunProcess(forks=False, new_run=ahead.take)
+        self.process = RunProcess(is_alone=False, new_run=ahead.take)
         self.pipe = MemoryPipe()
         self.process.connect(self.pipe)
         self._task = asyncio.ensure_future(self._serve())

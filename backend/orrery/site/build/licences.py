@@ -47,7 +47,7 @@ def _of_pyodide(parts: SiteParts) -> str:
     from Python, and Mozilla's from orjson, which has the same licence."""
     mozilla = next((text for text in _texts(distribution("orjson")) if text.startswith("Mozilla Public License")), "")
     python = Path(sysconfig.get_path("stdlib"), "LICENSE.txt")
-    package = json.loads((parts.pyodide / "package.json").read_text())
+    package = json.loads((parts.pyodide / "package.json").read_text("utf-8"))
     return (
         f"## Pyodide {package['version']}\n\n{package['license']}: https://mozilla.org/MPL/2.0/\n"
         f"Its source is at {package['homepage']}.\n\n{mozilla}\n\n"

@@ -135,7 +135,7 @@ def _own() -> Iterator[tuple[str, bytes]]:
 
 def _compiled(parts: SiteParts, files: Files, say: Say) -> Files:
     """The files with bytecode in the place of source."""
-    folder, compiler = parts.cache / "bytecode", COMPILER.read_text()
+    folder, compiler = parts.cache / "bytecode", COMPILER.read_text("utf-8")
     folder.mkdir(exist_ok=True)
     keys = {
         path: _key(compiler.encode(), path.encode(), data) for path, data in files.items()
@@ -158,7 +158,7 @@ def _compiled(parts: SiteParts, files: Files, say: Say) -> Files:
 
 def _trial(parts: SiteParts, files: Files, settings: str, say: Say) -> tuple[list[str], list[str]]:
     """The paths of the modules that are imported before the loader, and until the cluster is live."""
-    data, loader = marshal.dumps(files, MARSHAL_VERSION), LOADER.read_text()
+    data, loader = marshal.dumps(files, MARSHAL_VERSION), LOADER.read_text("utf-8")
     known = parts.cache / "trials" / f"{_key(data, loader.encode(), settings.encode(), SCRIPT.read_bytes())}.json"
     if not known.exists():
         say("Checking that the cluster starts in Pyodide ...")
@@ -169,7 +169,7 @@ def _trial(parts: SiteParts, files: Files, settings: str, say: Say) -> tuple[lis
             told = node(SCRIPT, parts.pyodide, "start", given=json.dumps(asked), failure=failure)
         known.parent.mkdir(exist_ok=True)
         replace_file(known, told.splitlines()[-1].encode(), is_synced=False)
-    before_loader, used = json.loads(known.read_text())
+    before_loader, used = json.loads(known.read_text("utf-8"))
     return before_loader, used
 
 

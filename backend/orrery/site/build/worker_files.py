@@ -28,7 +28,7 @@ def worker_files(settings: SiteSettings, say: Say) -> Files:
     }
     start = {
         "native": {f"{FOLDER}/{path}": name for name, path in native.items()},
-        "loader": LOADER.read_text(), "settings": settings.text(),
+        "loader": LOADER.read_text("utf-8"), "settings": settings.text(),
         "contents": json.dumps({name: pack.modules for name, pack in python.packs.items()}),
         "first": [name for name, pack in python.packs.items() if pack.is_first],
         "later": [name for name, pack in python.packs.items() if not pack.is_first],

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import UTC, datetime
 
 import orjson
 
@@ -12,6 +11,7 @@ from orrery.etcd.backup.data_directory import InitialCluster
 from orrery.etcd.backup.snapshot_file import SnapshotError
 from orrery.etcd.errors import EtcdError
 from orrery.kernel import SECOND, Host
+from orrery.machinery.portable import utc_time
 from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl.context import EtcdctlContext, error_text
 from orrery.terminal.etcdctl.printing import as_json, size, table
@@ -192,7 +192,7 @@ class _ToolLog:
     def line(self, caller: str, message: str, **facts: object) -> None:
         now_ns = self.invocation.process.host.wall_ns()
         if self.console:
-            when = datetime.fromtimestamp(now_ns // SECOND, UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
+            when = utc_time(now_ns // SECOND).strftime("%Y-%m-%dT%H:%M:%SZ")
             shown = orjson.dumps(facts).decode().replace('":', '": ').replace(',"', ', "') if facts else ""
             self.invocation.stderr("\t".join([when, "info", caller, message, *([shown] if shown else [])]) + "\n")
             return

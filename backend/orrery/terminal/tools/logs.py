@@ -11,6 +11,7 @@ from itertools import pairwise
 import orjson
 
 from orrery.kernel import SECOND, localized
+from orrery.machinery.portable import utc_time
 from orrery.machinery.workloads.runtimes import process_of, unit_of
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
@@ -130,7 +131,7 @@ def _filter(shell: ShellState, options: ParsedOptions, units: list[str]) -> Call
 
 def _instant(text: str, now_ns: int) -> int:
     """The argument of --since in Unix nanoseconds. Raises UsageError."""
-    now = datetime.fromtimestamp(now_ns // SECOND, UTC)
+    now = utc_time(now_ns // SECOND)
     text = text.strip()
     if text == "now":
         return now_ns
@@ -157,7 +158,7 @@ def line_of(entry: JournalEntry, output: str = "short", *, coloured: bool = Fals
     if output == "cat":
         return text
     seconds, rest_ns = divmod(entry.wall_ns, SECOND)
-    when = datetime.fromtimestamp(seconds, UTC)
+    when = utc_time(seconds)
     if output == "json":
         return orjson.dumps(
             {
@@ -189,6 +190,6 @@ def _message(entry: JournalEntry) -> str:
     if entry.text.startswith(f"{entry.unit}.service: "):  # systemd has written it before the program began
         return entry.text
     seconds, rest_ns = divmod(entry.wall_ns, SECOND)
-    when = datetime.fromtimestamp(seconds, UTC)
+    when = utc_time(seconds)
     level = "E" if entry.text.startswith('"command failed"') else _KLOG[entry.priority]
     return f"{level}{when:%m%d %H:%M:%S}.{rest_ns // 1000:06d} {entry.pid:>7}] {entry.text}"

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import UTC, datetime
 from functools import partial
 
 from orrery.images.addons import published
 from orrery.kernel import SECOND, Host, localized
+from orrery.machinery.portable import utc_time
 from orrery.node.policies.explaining import explain
 from orrery.node.proxy.rules import is_in
 from orrery.node.traffic.access import NetworkAccess
@@ -78,7 +78,7 @@ async def dropped(shell: ShellState, invocation: Invocation) -> int:
     for time_ns, node, decision in shell.services.pods.dropped:
         names = [name for end in (decision.pod, decision.other) for name in (end, end.partition("/")[2])]
         if not wanted or any(name.startswith(word) for name in names for word in wanted):
-            when, found = datetime.fromtimestamp(time_ns // SECOND, UTC), True
+            when, found = utc_time(time_ns // SECOND), True
             invocation.stdout(f"{when:%H:%M:%S} {node} {decision.ends}: {shell.translated(explain(decision))}\n")
     if not found:
         text = shell.translated(localized("No dropped connections have been recorded", "버려진 연결의 기록이 없습니다"))

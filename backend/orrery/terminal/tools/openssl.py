@@ -6,12 +6,12 @@ import base64
 import hashlib
 import re
 from collections.abc import Awaitable, Callable
-from datetime import UTC, datetime
 
 from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.pki import der, p256, x509
 from orrery.machinery.pki.authority import subject_for
+from orrery.machinery.portable import utc_time
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.tools.openssl_config import (
@@ -332,7 +332,7 @@ def _shown(subject: x509.CertificateSubject) -> str:
 
 
 def _date(unix_s: int) -> str:
-    moment = datetime.fromtimestamp(unix_s, UTC)
+    moment = utc_time(unix_s)
     return f"{moment:%b} {moment.day:2} {moment:%H:%M:%S %Y} GMT"
 
 

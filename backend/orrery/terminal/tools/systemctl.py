@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime
 from functools import partial
 
 from orrery.kernel import MILLISECOND, SECOND, Process, localized
+from orrery.machinery.portable import utc_time
 from orrery.machinery.workloads.runtimes import process_of, unit_of
 from orrery.node.containerd.host_root import OWN_UNITS, PACKAGE_UNITS
 from orrery.node.system.systemd import KUBELET, UNIT, Systemd
@@ -240,7 +240,7 @@ class _Service:
         for at, folder in enumerate(dict.fromkeys(path.rpartition("/")[0] for path in self.paths[1:])):
             names = ", ".join(path.rpartition("/")[2] for path in self.paths[1:] if path.startswith(f"{folder}/"))
             out(f"    {'        ' if at else 'Drop-In:'} {folder}\n             └─{names}\n")
-        started = datetime.fromtimestamp((host.wall_ns() - host.kernel.now_ns + process.started_ns) // SECOND, UTC)
+        started = utc_time((host.wall_ns() - host.kernel.now_ns + process.started_ns) // SECOND)
         result = f" (Result: {self.failure[0]})" if self.failure else ""
         since = f" since {started:%a %Y-%m-%d %H:%M:%S} UTC" if active != "inactive" else ""
         out(f"     Active: {mark(active if active == sub else f'{active} ({sub})')}{result}{since}\n")

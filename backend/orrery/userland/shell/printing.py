@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import re
-from datetime import UTC, datetime
 
 from orrery.kernel import SECOND
-from orrery.machinery.portable import formatted_time
+from orrery.machinery.portable import formatted_time, utc_time
 from orrery.userland.options import OptionSyntax, UsageError
 from orrery.userland.shell.arithmetic import result_of
 from orrery.userland.shell.escapes import unescaped
@@ -58,7 +57,7 @@ async def printf(shell: Shell, words: list[str], io: Io) -> int:
             return (form + kind) % float(number(_DECIMAL))
         if kind == "T" and time is not None:
             seconds = result_of(number(_INTEGER), {}) if left else -1
-            when = datetime.fromtimestamp(seconds if 0 <= seconds < 1 << 36 else shell.context.wall_ns() // SECOND, UTC)
+            when = utc_time(seconds if 0 <= seconds < 1 << 36 else shell.context.wall_ns() // SECOND)
             return f"{form}s" % formatted_time(when, time)
         if kind not in ("s", "b", "c", "q"):
             raise ShellError(f"%{kind}: the format is invalid or not simulated")

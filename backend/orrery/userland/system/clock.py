@@ -6,7 +6,7 @@ import re
 from datetime import UTC, datetime
 
 from orrery.kernel import SECOND
-from orrery.machinery.portable import formatted_time
+from orrery.machinery.portable import formatted_time, utc_time
 from orrery.userland.options import UsageError
 
 _SPANS_S = {"sec": 1, "min": 60, "hou": 3600, "day": 86400, "wee": 604800}
@@ -19,7 +19,7 @@ def shown_time(wall_ns: int, form: str = "%a %b %e %H:%M:%S UTC %Y") -> str:
     """A time in a format of ``date``."""
     form = re.sub(r"%%|%([1-9]?)N", lambda found: "%%" if found[1] is None else
                   f"{wall_ns % SECOND:09d}"[:int(found[1] or 9)], form)
-    return formatted_time(datetime.fromtimestamp(wall_ns // SECOND, UTC), form)
+    return formatted_time(utc_time(wall_ns // SECOND), form)
 
 
 def time_in(text: str, now_ns: int, *, relative: bool) -> int:

@@ -4,13 +4,13 @@
   import Dialog from '../../parts/Dialog.svelte';
   import { attempt } from '../../actions/actions';
   import { currentPlace } from '../../actions/place';
-  import { serverUrl } from '../../backends/backend';
   import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import type { PresenterView } from '../../wire';
   import { access, NEEDS } from '../../state/access.svelte';
   import { follow, viewHere, ViewSender } from './following';
+  import Invitation from './Invitation.svelte';
   import JoinDialog from './JoinDialog.svelte';
 
   const QUIET_KEYS = ['Tab', 'Shift', 'Control', 'Alt', 'Meta', 'Escape'];
@@ -57,19 +57,13 @@
   }
 </script>
 
-<svelte:window onpointerdowncapture={lookAround} onclickcapture={lookAround} onkeydowncapture={lookAround} onclosecapture={() => isPostponed && closed++} />
+<svelte:window onstorage={() => access.recallAddress()} onpointerdowncapture={lookAround} onclickcapture={lookAround} onkeydowncapture={lookAround} onclosecapture={() => isPostponed && closed++} />
 
 <JoinDialog />
 {#if access.enteringCode}{#await import('./CodeDialog.svelte') then { default: CodeDialog }}<CodeDialog />{/await}{/if}
 {#if presents}
   <Dialog bind:open={access.inviting} title={t('access.invite')} width={40} testid="invitation">
-    {#if access.view.address}
-      <p class="address text-20" data-testid="invitation-address">{access.view.address}</p>
-      {#if access.inviting}<img src={serverUrl('/api/access/code.svg')} alt={access.view.address} />{/if}
-      <p>{t('access.scan')}</p>
-    {:else}
-      <p data-testid="invitation-closed">{t('access.unreachable')}</p>
-    {/if}
+    {#if access.inviting}<Invitation />{/if}
     {#snippet actions()}
       <button class="button" data-testid="stop-presenting" onclick={() => attempt(access.leave())}>{t('access.stop')}</button>
       <!-- svelte-ignore a11y_autofocus -->
@@ -77,23 +71,3 @@
     {/snippet}
   </Dialog>
 {/if}
-
-<style>
-  p {
-    margin: var(--space-12) 0;
-    text-align: center;
-  }
-
-  .address {
-    font-size: var(--text-32);
-    font-weight: 650;
-    overflow-wrap: anywhere;
-  }
-
-  img {
-    display: block;
-    width: min(24rem, 55dvh);
-    margin: 0 auto;
-    border-radius: var(--radius);
-  }
-</style>

@@ -3,8 +3,7 @@ export const access = {
   'access.viewer': 'Watching',
   'access.invite': 'Invite the class',
   'access.scan': 'Scan the code or type the address to watch on your own screen.',
-  'access.unreachable':
-    'Other devices cannot connect: this computer is not on a network, or the server was started with --host 127.0.0.1.',
+  'access.otherAddress': 'If phones cannot connect, try another address:',
   'access.close': 'Close',
   'access.stop': 'Stop presenting',
   'access.follow': 'Follow the presenter',

@@ -3,7 +3,7 @@ export const access = {
   'access.viewer': '보는 중',
   'access.invite': '수업에 초대',
   'access.scan': 'QR 코드를 찍거나 주소를 입력하면 내 화면에서 볼 수 있습니다.',
-  'access.unreachable': '다른 기기에서 접속할 수 없습니다. 이 컴퓨터가 네트워크에 연결되어 있지 않거나 서버를 --host 127.0.0.1 옵션으로 시작했습니다.',
+  'access.otherAddress': '휴대폰에서 접속되지 않으면 다른 주소를 선택하세요.',
   'access.close': '닫기',
   'access.stop': '발표 끝내기',
   'access.follow': '발표자 화면 따라가기',

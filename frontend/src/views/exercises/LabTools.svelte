@@ -22,7 +22,9 @@
   const { record }: { record: ExerciseRecord } = $props();
   const USUAL_WAIT_S = 30;
   const FAST = 15;
-  const USE = '`export KUBECONFIG=~/Downloads/orrery.kubeconfig`';
+  const USE = navigator.userAgent.includes('Windows')
+    ? '`$env:KUBECONFIG = "$HOME/Downloads/orrery.kubeconfig"`'
+    : '`export KUBECONFIG=~/Downloads/orrery.kubeconfig`';
   const dialogs = $state({ restart: false, vary: false, kubectl: false, handIn: false });
   const isNarrow = $derived(settings.phone || settings.units < 1700);
   const waitS = $derived(exercise.step(record.step)?.skip_s ?? USUAL_WAIT_S);

@@ -71,6 +71,7 @@ export class Shell {
   private waiting: string[] = [];
   private completions = 0;
   private keySeen = false;
+  private hasFedHangul = false;
   private branch = '';
   /** The session has not had a prompt yet. */
   private isNew = true;
@@ -372,7 +373,13 @@ export class Shell {
 
   /** Text without key presses (an emoji picker, a tablet's keyboard), which xterm ignores in screen reader mode. */
   private takesInput(event: InputEvent): void {
-    if (event.data && event.inputType === 'insertText' && !event.isComposing && !this.keySeen) this.feed(event.data);
+    const text = event.isComposing ? '' : (event.data ?? '');
+    const isInserted = event.inputType === 'insertText' && !this.keySeen;
+    // Safari builds a Hangul syllable without composition events, by replacing the last character: ㅎ, 하, 한.
+    const isRefined = event.inputType === 'insertReplacementText' && HANGUL.test(text);
+    if (isRefined && this.hasFedHangul) this.feed('\x7f');
+    if (text && (isInserted || isRefined)) this.feed(text);
+    this.hasFedHangul = (isInserted || isRefined) && HANGUL.test(text);
   }
 
   /** Takes what was typed. */
@@ -484,6 +491,8 @@ export class Shell {
     this.screen.redraw();
   }
 }
+
+const HANGUL = /^\p{Script=Hangul}+$/u;
 
 /** The input for keys that were pressed while a command was running, to be handled at the next prompt. */
 const BACK: Partial<Record<KeyAction, string>> = { enter: '\r', tab: '', backspace: '\x7f', 'end-of-input': '\x04' };

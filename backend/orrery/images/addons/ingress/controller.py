@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from datetime import UTC, datetime
 from typing import Any
 
 import orjson
@@ -22,6 +21,7 @@ from orrery.kernel import SECOND, Process, RpcError, localized, sleep
 from orrery.machinery.expressions.regex import UnsupportedPattern
 from orrery.machinery.ip_families import with_port, without_port
 from orrery.machinery.objects import Object, annotations_of, dig, key_of, name_of, uid_of
+from orrery.machinery.portable import utc_time
 from orrery.machinery.resources import CONFIGMAPS, ENDPOINTSLICES, INGRESSCLASSES, INGRESSES, SERVICES
 from orrery.machinery.wire import StatusError
 from orrery.node.traffic.network import PodNetwork
@@ -218,7 +218,7 @@ class IngressController:
 
     def _log(self, request: Request, backend: str, upstream: str, page: HttpPage) -> HttpPage:
         """Writes a line of nginx's access log."""
-        client, now = without_port(request.source), datetime.fromtimestamp(self._process.wall_ns() // SECOND, UTC)
+        client, now = without_port(request.source), utc_time(self._process.wall_ns() // SECOND)
         self._process.log(
             f'{client} - - [{now:%d/%b/%Y:%H:%M:%S} +0000] "{request.method} {request.path} HTTP/1.1" {page.code} '
             f'{len(page.text.encode())} "-" "-" [{backend}] [] {upstream or "-"}'

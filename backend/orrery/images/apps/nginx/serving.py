@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime
 from functools import partial
 from html import escape
 from http import HTTPStatus
@@ -15,6 +14,7 @@ from orrery.images.apps.nginx.sites import Location, Site, site_at, sites_of
 from orrery.kernel import SECOND
 from orrery.machinery.ip_families import without_port
 from orrery.machinery.pki.tls import VERSIONS
+from orrery.machinery.portable import utc_time
 from orrery.node.proxy.rules import is_in
 from orrery.userland.container_image import ServerContainer
 from orrery.userland.files.container import ContainerFiles
@@ -90,7 +90,7 @@ def answer(container: ServerContainer, port: int, request: Request) -> HttpPage:
     seen = replace(request, source="127.0.0.1:0") if is_own else request
     page = replace(_page(nginx, files.seen_by(worker), site, seen, loaded), server=nginx.name, checks_tls=True)
     page = replace(page, headers=tuple((one[0].lower(), one[1]) for one in place.headers if page.code < 400 or one[2:]))
-    now = datetime.fromtimestamp(container.host.wall_ns() // SECOND, UTC)
+    now = utc_time(container.host.wall_ns() // SECOND)
     container.log.write(
         f'{without_port(request.source)} - - [{now:%d/%b/%Y:%H:%M:%S} +0000] "{request.method} {request.path} '
         f'HTTP/1.1" {page.code} {len(page.text)} "-" "{request.agent or "-"}" "-"\n'

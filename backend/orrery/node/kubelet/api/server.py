@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime
 from functools import partial
 from typing import Any
 
@@ -18,6 +17,7 @@ from orrery.client.delegated_access import AccessReviews
 from orrery.client.tls import TlsEndpoint, client_problem
 from orrery.kernel import MILLISECOND, Call, Process, RpcFailure, sleep
 from orrery.machinery.pki.tls import ClientHello
+from orrery.machinery.portable import utc_time
 from orrery.machinery.serving.health import HealthMetrics
 from orrery.machinery.serving.metrics import TEXT_TYPE
 from orrery.machinery.wire import ApiRequest, ApiResponse
@@ -182,4 +182,4 @@ def _stamped(line: Line, body: dict[str, Any]) -> str:
     if not body.get("timestamps"):
         return line[1]
     seconds, rest_ns = divmod(line[0], 10**9)
-    return f"{datetime.fromtimestamp(seconds, UTC):%Y-%m-%dT%H:%M:%S}.{rest_ns:09d}Z {line[1]}"
+    return f"{utc_time(seconds):%Y-%m-%dT%H:%M:%S}.{rest_ns:09d}Z {line[1]}"

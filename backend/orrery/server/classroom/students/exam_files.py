@@ -10,6 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from orrery.runner.private_files import make_folder, replace_file
+from orrery.system.files import remove_file
 from orrery.teaching.exercises.library import exercise_names
 from orrery.teaching.lessons.format import Lesson
 
@@ -32,7 +33,7 @@ class ExamFiles:
                 if path.stem in begun:
                     self.kept[path.stem] = Lesson.model_validate_json(path.read_bytes())
                 else:
-                    path.unlink()
+                    remove_file(path)
             except (OSError, ValueError):
                 log.warning("%s cannot be read: load this exam's file on the server to see its results.", path)
         for name, exam in self.as_begun(given).items():

@@ -13,6 +13,7 @@ from orrery.kernel import localized
 from orrery.records.base import Model
 from orrery.runner.private_files import make_folder, replace_file
 from orrery.server.classroom.students.kept import KEPT_S
+from orrery.system.files import remove_file
 from orrery.teaching.exercises.hand_in import RUNS_ON_S
 
 MOST_STUDENTS = 2_000
@@ -117,7 +118,7 @@ class ExamClocks:
         for path in self._of_class():
             with suppress(OSError):
                 if time.time() - path.stat().st_mtime > KEPT_S:
-                    path.unlink()
+                    remove_file(path)
 
     def _keep(self, student: str, exam: str, sitting: ExamSitting) -> None:
         if student and not self._path(student).exists() and len(self._of_class()) >= MOST_STUDENTS:

@@ -28,6 +28,7 @@ from orrery.server.branches.branch import Branch
 from orrery.server.branches.run_store import ATTEMPT, RunStore
 from orrery.server.classroom.students.prepared import PreparedCluster
 from orrery.server.classroom.students.results import AttemptResult, EarlierResults
+from orrery.system.files import remove_file
 from orrery.teaching.exercises.attempt import RunPlace
 from orrery.teaching.exercises.hand_in import LONGEST_NS, HandedAttempt, handed_from
 from orrery.teaching.exercises.progress import AttemptProgress
@@ -266,7 +267,7 @@ class KeptAttempts:
             del self._by_student[attempt.key.student][attempt.key]
         with suppress(OSError):
             for path in (attempt.folder.path / ATTEMPT, copy_of(attempt.folder.path / ATTEMPT)):
-                path.unlink(missing_ok=True)
+                remove_file(path)
 
     def _put(self, attempt: KeptAttempt) -> None:
         if (earlier := self.get(attempt.key)) is not None:

@@ -15,6 +15,7 @@ from typing import TypeVar
 from orrery.records.base import Model
 from orrery.records.student_work import ReplayCheck
 from orrery.runner.damage import copy_of, read_copy, read_intact, write_twice
+from orrery.system.files import remove_file
 from orrery.teaching.exercises.hand_in import HandedAttempt
 from orrery.teaching.exercises.progress import AttemptProgress
 
@@ -97,8 +98,8 @@ class EarlierResults:
         known = [*self._results, result]
         self._write(_worth_keeping(known))
         for name in {each.file for each in known} - {each.file for each in self._results}:
-            (self._folder / name).unlink(missing_ok=True)
-            copy_of(self._folder / name).unlink(missing_ok=True)
+            remove_file(self._folder / name)
+            remove_file(copy_of(self._folder / name))
 
     def take_from(self, other: "EarlierResults") -> None:
         for result in list(other):

@@ -6,7 +6,6 @@ for a part of that website, and only the Host header shows the difference. So it
 
 import ipaddress
 import socket
-import struct
 from collections.abc import Sequence
 from urllib.parse import urlsplit
 
@@ -14,11 +13,6 @@ from orrery.server.web.access.public_url import PublicUrl
 
 LOOPBACK_NAMES = ("localhost", "127.0.0.1", "::1")
 EVERY_ADDRESS = ("0.0.0.0", "::")
-VIRTUAL = ("lo", "docker", "br-", "veth", "virbr", "vmnet", "utun")  # interfaces that lead to no other machine
-
-# Number of the ioctl that returns an interface's IPv4 address, and the bytes that it exchanges; the address begins at
-# the 20th. Linux first, then macOS.
-ADDRESS_OF = ((0x8915, 40), (0xC0206921, 32))
 
 
 class HostNames:
@@ -31,7 +25,7 @@ class HostNames:
         self.is_shared = self.is_public or public_url is not None  # they can connect, or a proxy does for them
         self.listens_everywhere = host in EVERY_ADDRESS
         self.allowed = tuple(allowed)
-        self._host = host
+        self.host = host
         self._names = {*LOOPBACK_NAMES, *map(canonical, (host, *allowed))}
         if public_url is not None:
             self._names.add(canonical(public_url.name))
@@ -47,7 +41,7 @@ class HostNames:
     def for_clients(self, name: str) -> str:
         """The name or address to put into the URLs of a client that has used `name`."""
         if canonical(name) in (*LOOPBACK_NAMES, *EVERY_ADDRESS, ""):
-            name = "127.0.0.1" if self.listens_everywhere or self._host == "localhost" else self._host
+            name = "127.0.0.1" if self.listens_everywhere or self.host == "localhost" else self.host
         return f"[{name}]" if ":" in name else name
 
 
@@ -82,27 +76,6 @@ def listening_address(host: str) -> str:
 def loopback_for(host: str) -> str:
     """An address for ports that only this machine may reach, beside those of a server at `host`."""
     return host if is_loopback(host) else "127.0.0.1"
-
-
-def network_addresses() -> list[str]:
-    """The IPv4 addresses at which other machines may reach this one; empty if the system does not tell."""
-    try:
-        import fcntl
-    except ImportError:
-        return []
-    found = []
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
-        for _, name in socket.if_nameindex():
-            if name.startswith(VIRTUAL):
-                continue
-            for number, size in ADDRESS_OF:
-                try:
-                    answer = fcntl.ioctl(probe, number, struct.pack(f"{size}s", name.encode()[:15]))
-                except OSError:
-                    continue
-                found.append(socket.inet_ntoa(answer[20:24]))
-                break
-    return found
 
 
 def _is_address(name: str) -> bool:

@@ -8,6 +8,7 @@ from time import time
 
 from orrery.records.base import Model
 from orrery.runner.damage import copy_of, keep_original, read_copy, read_intact, write_twice
+from orrery.system.files import remove_file
 
 KEPT_S = 24 * 3600.0  # a crash that is longer ago belongs to another class
 
@@ -73,7 +74,7 @@ class PeopleFile:
                 write_twice(self._path, known.model_dump_json(exclude_defaults=True).encode())
             else:
                 for path in (self._path, copy_of(self._path)):
-                    path.unlink(missing_ok=True)
+                    remove_file(path)
             self.problem = ""
         except OSError as error:
             if not self.problem:

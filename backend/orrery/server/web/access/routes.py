@@ -5,16 +5,17 @@ import io
 from fastapi import APIRouter, Request, Response
 
 from orrery.kernel import localized
-from orrery.records.access import AccessView, CodeRequest, JoinRequest, PresenterView, SecretRequest
+from orrery.records.access import AccessView, CodeRequest, JoinAddress, JoinRequest, PresenterView, SecretRequest
 from orrery.records.texts import localize
 from orrery.records.time import BranchView
 from orrery.runner.refusals import NO_CLASS, Refusal
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.web.access.branch_limits import check_branch_limit, close_branches_of, hand_over
 from orrery.server.web.access.guard import REFUSALS, Guard, address_of, give_token, token_of
-from orrery.server.web.access.hosts import LOOPBACK_NAMES, host_in, network_addresses
+from orrery.server.web.access.hosts import host_in
+from orrery.server.web.access.invitation import invitation, is_for_others
 from orrery.server.web.access.log import note
-from orrery.server.web.access.people import Person, person_of
+from orrery.server.web.access.people import ClassRole, Person, person_of
 from orrery.server.web.api.forwarding import branch_of
 from orrery.server.web.reading import read_step_run
 from orrery.server.web.viewers import Viewers
@@ -28,12 +29,13 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
         return view(request, person_of(request))
 
     @api.get("/access/code.svg")
-    async def code(request: Request) -> Response:
-        """The address for viewers as a QR code."""
-        address = address_for_others(request)
-        if not address:
+    async def code(request: Request, address: str = "") -> Response:
+        """Returns a QR code for one of the addresses in GET /api/access, by default the first."""
+        offered, _ = addresses_for_others(request, person_of(request))
+        chosen = next((each.url for each in offered if address in ("", each.url)), None)
+        if chosen is None:
             raise Refusal(404, localized("other machines cannot connect", "다른 기기에서 접속할 수 없습니다."))
-        return Response(qr_code(address), media_type="image/svg+xml; charset=utf-8")
+        return Response(qr_code(chosen), media_type="image/svg+xml; charset=utf-8")
 
     @api.post("/access/presenter")
     async def present(asked: SecretRequest, request: Request, response: Response) -> AccessView:
@@ -100,23 +102,29 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
         viewers.present(asked)
 
     def view(request: Request, person: Person) -> AccessView:
+        offered, advice = addresses_for_others(request, person)
         return AccessView(
             is_class=people.is_class, role=person.role.value, person=person.id, name=person.name,
-            refusal=localize(REFUSALS[person.role]), address=address_for_others(request),
+            refusal=localize(REFUSALS[person.role]), address=offered[0].url if offered else "",
+            is_shared=guard.hosts.is_shared or bool(offered), addresses=tuple(offered), address_advice=localize(advice),
             student_id=person.student_id, needs_code=people.needs_code(person),
             has_listed_name=bool(people.listed_name(person)),
         )
 
-    def address_for_others(request: Request) -> str:
-        """Where other machines open the page; "" if they cannot."""
+    def addresses_for_others(request: Request, person: Person) -> tuple[list[JoinAddress], str]:
+        """Returns where other devices can open the page, or else advice. A student learns of no other networks."""
+        def url_of(name: str) -> str:
+            port = request.url.port
+            return f"{request.url.scheme}://{guard.hosts.for_clients(name)}{f':{port}' if port else ''}"
+
         if guard.hosts.public_url is not None:
-            return str(guard.hosts.public_url)
-        name = host_in(request.headers.get("host", ""))
-        if name in LOOPBACK_NAMES:
-            names = guard.hosts.allowed or (network_addresses() if guard.hosts.is_public else ())
-            name = next(iter(names), "")
-        port = request.url.port
-        return f"{request.url.scheme}://{guard.hosts.for_clients(name)}{f':{port}' if port else ''}" if name else ""
+            return [JoinAddress(url=str(guard.hosts.public_url), interface="")], ""
+        used_name, is_presenter = host_in(request.headers.get("host", "")), person.role is ClassRole.PRESENTER
+        if is_for_others(used_name) and not is_presenter:
+            return [JoinAddress(url=url_of(used_name), interface="")], ""
+        hosts, advice = invitation(guard.hosts, used_name)
+        offered = [JoinAddress(url=url_of(each.address), interface=each.interface) for each in hosts]
+        return offered if is_presenter else offered[:1], advice
 
 
 def qr_code(text: str) -> bytes:

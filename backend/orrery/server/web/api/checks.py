@@ -13,12 +13,17 @@ from fastapi.responses import StreamingResponse
 from orrery.kernel import localized
 from orrery.records.checks import CheckNews
 from orrery.records.texts import localize
+from orrery.system import features
 
 MOST_AT_ONCE = 2  # a check, and the run for one of its failures
 WAITS_S = 5  # for a check that its page has just given up
 _BUSY = localized(
     "This server is busy with other checks; try again when they have finished.",
     "이 서버가 다른 검사를 하고 있습니다. 끝난 뒤에 다시 시도하세요.",
+)
+_NEEDS_WSL = localized(
+    "The check is not available on Windows: run Orrery in WSL ('wsl --install') to use it.",
+    "Windows에서는 검사를 지원하지 않으니 WSL('wsl --install')에서 Orrery를 실행하세요.",
 )
 
 
@@ -33,10 +38,13 @@ def add(api: APIRouter, most_bytes: int) -> None:
         return StreamingResponse(lines(await request.body()), media_type="application/x-ndjson", headers=headers)
 
     async def lines(body: bytes) -> AsyncIterator[bytes]:
+        if not features.IS_UNIX:
+            yield _error_line(_NEEDS_WSL)
+            return
         try:
             await asyncio.wait_for(places.acquire(), WAITS_S)
         except TimeoutError:
-            yield f"{CheckNews(type='error', text=localize(_BUSY)).model_dump_json()}\n".encode()
+            yield _error_line(_BUSY)
             return
         process = None
         try:
@@ -55,3 +63,7 @@ def add(api: APIRouter, most_bytes: int) -> None:
             if process is not None:
                 with suppress(ProcessLookupError, PermissionError):
                     os.killpg(process.pid, signal.SIGKILL)  # with its forks
+
+
+def _error_line(text: str) -> bytes:
+    return f"{CheckNews(type='error', text=localize(text)).model_dump_json()}\n".encode()

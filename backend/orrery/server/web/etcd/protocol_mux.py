@@ -1,7 +1,7 @@
 """Serves gRPC and plain HTTP on one port, as etcd does.
 
 The first bytes of a connection tell the protocol. gRPC connections are forwarded, unread, to the member's gRPC server
-on a Unix socket.
+(see `private_ports`).
 
 A port accepts MAX_CONNECTIONS connections. One more replaces the connection that has been idle for the longest time,
 if that is at least IDLE_S; otherwise it is refused.
@@ -30,13 +30,15 @@ log = logging.getLogger("orrery.etcd")
 
 Answer = Callable[[bytes], Coroutine[Any, Any, bytes]]
 """From the head of an HTTP request to the whole response."""
+Connect = Callable[[asyncio.Protocol], Coroutine[Any, Any, object]]
+"""Connects a protocol to the member's gRPC server."""
 
 
 class ProtocolMux:
     """One port: reserved with `reserve`, then opened, then closed."""
 
-    def __init__(self, grpc_path: str, answer: Answer) -> None:
-        self._grpc_path = grpc_path
+    def __init__(self, answer: Answer) -> None:
+        self._connect: Connect
         self._answer = answer
         self._client_ends: dict[_ClientEnd, None] = {}
         self._server: asyncio.Server
@@ -46,7 +48,8 @@ class ProtocolMux:
         loop = asyncio.get_running_loop()
         self._server = await loop.create_server(self._accept, host, port, start_serving=False)
 
-    async def open(self) -> None:
+    async def open(self, connect: Connect) -> None:
+        self._connect = connect
         await self._server.start_serving()
 
     def close(self) -> None:
@@ -58,7 +61,7 @@ class ProtocolMux:
             end.abort()
 
     def _accept(self) -> "_ClientEnd":
-        return _ClientEnd(self._client_ends, self._grpc_path, self._answer)
+        return _ClientEnd(self._client_ends, self._connect, self._answer)
 
 
 class _ConnectionEnd(asyncio.Protocol):
@@ -82,12 +85,11 @@ class _ConnectionEnd(asyncio.Protocol):
         other = self.other
         if other is None:
             return False
-        if other._has_ended:
+        if other._has_ended or not (self.transport.can_write_eof() and other.transport.can_write_eof()):  # TLS cannot
             other.transport.close()
             return False
-        if other.transport.can_write_eof():
-            with contextlib.suppress(OSError):
-                other.transport.write_eof()
+        with contextlib.suppress(OSError):
+            other.transport.write_eof()
         self._half_closed = asyncio.get_running_loop().call_later(HALF_CLOSED_S, self.abort)
         return True
 
@@ -113,9 +115,9 @@ class _ConnectionEnd(asyncio.Protocol):
 class _ClientEnd(_ConnectionEnd):
     """The client's end. `all_ends`: those of all clients, the longest idle first."""
 
-    def __init__(self, all_ends: "dict[_ClientEnd, None]", grpc_path: str, answer: Answer) -> None:
+    def __init__(self, all_ends: "dict[_ClientEnd, None]", connect: Connect, answer: Answer) -> None:
         self._all_ends = all_ends
-        self._grpc_path = grpc_path
+        self._connect = connect
         self._answer = answer
         self._head = b""
         self._active_s = 0.0
@@ -169,13 +171,14 @@ class _ClientEnd(_ConnectionEnd):
     async def _forward(self) -> None:
         self._timer.cancel()
         server_end = _ConnectionEnd()
+        server_end.other = self  # with TLS, the server's first bytes can arrive together with the handshake
         try:
-            await asyncio.get_running_loop().create_unix_connection(lambda: server_end, self._grpc_path)
+            await self._connect(server_end)
         except (OSError, asyncio.CancelledError):
             server_end.abort()
             self.abort()
             return
-        server_end.other, self.other = self, server_end
+        self.other = server_end
         server_end.transport.write(self._head)
         self._head = b""
         self.transport.resume_reading()

@@ -5,7 +5,6 @@ keeps its port open and does not answer.
 """
 
 import asyncio
-import tempfile
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
@@ -15,6 +14,7 @@ import grpc.aio
 from orrery.server.branches.branch import Branch
 from orrery.server.web.etcd.grpc_bridge import MAX_FRAME, GrpcBridge
 from orrery.server.web.etcd.http_endpoints import HttpEndpoints
+from orrery.server.web.etcd.private_ports import PrivatePorts
 from orrery.server.web.etcd.protocol_mux import ProtocolMux
 
 CHECK_S = 0.1
@@ -55,7 +55,7 @@ class EtcdServers:
         self._say = say
         self._served: Branch | None = None
         self._servers: dict[int, _Served] = {}  # by the member's number, from 0
-        self._sockets: tempfile.TemporaryDirectory[str] | None = None  # between the ports and the gRPC servers
+        self._private_ports = PrivatePorts()
         self._refused: dict[int, float] = {}  # ports in use, and when to try again
 
     async def run(self) -> None:
@@ -66,8 +66,7 @@ class EtcdServers:
                 await asyncio.sleep(CHECK_S)
         finally:
             await self._stop(list(self._servers))
-            if self._sockets is not None:
-                self._sockets.cleanup()
+            self._private_ports.close()
 
     async def update(self) -> None:
         """Starts and stops servers, so that each member that accepts clients has one."""
@@ -86,10 +85,7 @@ class EtcdServers:
         now_s = asyncio.get_running_loop().time()
         if now_s < self._refused.get(port, 0.0):
             return
-        if self._sockets is None:
-            self._sockets = tempfile.TemporaryDirectory(prefix="orrery-etcd-")
-        path = f"{self._sockets.name}/{number}"
-        mux = ProtocolMux(path, HttpEndpoints(branch, host).answer)
+        mux = ProtocolMux(HttpEndpoints(branch, host).answer)
         try:
             await mux.reserve(self._host, port)
         except OSError:
@@ -103,9 +99,9 @@ class EtcdServers:
         self._refused.pop(port, None)
         server = grpc.aio.server(options=_OPTIONS, maximum_concurrent_rpcs=MAX_CALLS)
         server.add_generic_rpc_handlers((GrpcBridge(branch, host, self._replace_addresses),))
-        server.add_insecure_port(f"unix:{path}")
+        connect = self._private_ports.add(server, str(number))
         await server.start()
-        await mux.open()
+        await mux.open(connect)
         self._servers[number] = _Served(mux, server)
 
     async def _stop(self, numbers: Sequence[int]) -> None:
@@ -129,4 +125,3 @@ class EtcdServers:
         if self._host in ("0.0.0.0", "::", "localhost"):
             return "127.0.0.1"
         return f"[{self._host}]" if ":" in self._host else self._host
-

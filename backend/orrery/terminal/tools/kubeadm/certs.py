@@ -7,7 +7,6 @@ clients for each connection.
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
 from typing import NamedTuple
 
 from orrery.cluster import pki, pki_files
@@ -18,6 +17,7 @@ from orrery.machinery.pki import x509
 from orrery.machinery.pki.authority import VALID_S
 from orrery.machinery.pki.handshake import readable
 from orrery.machinery.pki.kubeconfigs import certificate_in
+from orrery.machinery.portable import utc_time
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.tools.kubeadm.call import KubeadmCall
@@ -128,7 +128,7 @@ def _times(expires_s: int, now_s: int) -> tuple[str, str]:
     left_s = expires_s - now_s
     units = ((365 * _DAY_S, "y"), (_DAY_S, "d"), (3600, "h"), (60, "m"), (1, "s"))
     left = next((f"{left_s // size}{unit}" for size, unit in units if left_s >= size), "0s")
-    return f"{datetime.fromtimestamp(expires_s, UTC):%b %d, %Y %H:%M} UTC", left if left_s >= 0 else "<invalid>"
+    return f"{utc_time(expires_s):%b %d, %Y %H:%M} UTC", left if left_s >= 0 else "<invalid>"
 
 
 def _table(rows: tuple[tuple[str, ...], ...]) -> str:

@@ -7,7 +7,6 @@ manifest are lost.
 from __future__ import annotations
 
 from contextlib import suppress
-from datetime import UTC, datetime
 
 from orrery.client import ApiClient
 from orrery.cluster.packages import KubernetesVersion
@@ -16,6 +15,7 @@ from orrery.cluster.uploads import cluster_configuration
 from orrery.kernel import MINUTE, SECOND, RpcError, sleep
 from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.objects import Document, annotations_of, dig, pod_is_ready
+from orrery.machinery.portable import utc_time
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 from orrery.node.containerd.host_root import MANIFESTS
@@ -79,7 +79,7 @@ async def upgrade(call: KubeadmCall, api: ApiClient, new: dict[str, str], target
     call.phase, renews = "control-plane", call.is_on("certificate-renewal", default=True)
     call.say(f'[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "{target}" '
              "(timeout: 5m0s)...")
-    now = datetime.fromtimestamp(call.process.wall_ns() // SECOND, UTC)
+    now = utc_time(call.process.wall_ns() // SECOND)
     folder, replaced = f"kubeadm-backup-manifests-{now:%Y-%m-%d-%H-%M-%S}", dict[str, str]()
     try:
         for component, text in new.items():

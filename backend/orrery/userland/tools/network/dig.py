@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import replace
-from datetime import UTC, datetime
 from functools import partial
 from ipaddress import ip_address
 
 from orrery.kernel import MILLISECOND, SECOND
+from orrery.machinery.portable import utc_time
 from orrery.userland.dns import DNS_PORT, NOERROR, DnsAnswer, DnsRecord
 from orrery.userland.options import UsageError
 from orrery.userland.resolver import Resolver, Unresolved, is_address
@@ -142,7 +142,7 @@ def _report(
     call: NetCall, flags: list[str], name: str, kind: str, answer: DnsAnswer, server: str, took_ns: int
 ) -> str:
     authority, process, is_old = (answer.zone,) if answer.zone else (), call.sockets.process, is_old_bind(call)
-    number, when = process.random.below(1 << 16), datetime.fromtimestamp(process.wall_ns() // SECOND, UTC)
+    number, when = process.random.below(1 << 16), utc_time(process.wall_ns() // SECOND)
     counts = f"ANSWER: {len(answer.records)}, AUTHORITY: {len(authority)}, ADDITIONAL: {len(answer.extra) + 1}"
     multicast = _MULTICAST if name.endswith(".local.") and not is_old else ""
     cookie = f"; COOKIE: {process.random.bits(64):016x} (echoed)\n" if answer.own and not is_old else ""

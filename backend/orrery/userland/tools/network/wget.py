@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from contextlib import ExitStack
-from datetime import UTC, datetime
 from itertools import count
 
 from orrery.client.tls import AlertReceived
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, TimeoutExpired, Unreachable, sleep
 from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.ip_families import with_port
+from orrery.machinery.portable import utc_time
 from orrery.userland.http_client import FORM, HttpAnswer, HttpTarget, NotTls, UnknownAuthority, header_of, parse
 from orrery.userland.network import TIMED_OUT, connect_error
 from orrery.userland.options import UsageError
@@ -162,7 +162,7 @@ class _Gnu(_Busybox):
 
     @property
     def _now(self) -> str:
-        return f"{datetime.fromtimestamp(self._call.shell.context.wall_ns() // SECOND, UTC):%Y-%m-%d %H:%M:%S}"
+        return f"{utc_time(self._call.shell.context.wall_ns() // SECOND):%Y-%m-%d %H:%M:%S}"
 
     def _can_check(self) -> bool:
         return True

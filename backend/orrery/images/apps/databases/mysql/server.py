@@ -4,7 +4,6 @@ and after every change. The data is in ``/var/lib/mysql``, and therefore in the 
 from __future__ import annotations
 
 import re
-from datetime import UTC, datetime
 from typing import Any
 
 import orjson
@@ -14,6 +13,7 @@ from orrery.images.apps.databases.protocol import DatabaseReply
 from orrery.images.apps.databases.saving import is_too_much
 from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, note_on, statements
 from orrery.kernel import SECOND
+from orrery.machinery.portable import utc_time
 from orrery.userland.container_image import ServerContainer
 from orrery.userland.shell.interpreter import Shell
 
@@ -179,7 +179,7 @@ def _functions(running: ServerContainer) -> dict[str, Any]:
     image = running.image
     version = f"{image.version_of('mariadb')}-MariaDB" if image.software == "mariadb" else image.version_of("mysql")
     return {
-        "now()": lambda: f"{datetime.fromtimestamp(running.host.wall_ns() // SECOND, UTC):%Y-%m-%d %H:%M:%S}",
+        "now()": lambda: f"{utc_time(running.host.wall_ns() // SECOND):%Y-%m-%d %H:%M:%S}",
         "@@server_id": lambda: int(_options(running).get("server-id", 1)), "@@hostname": lambda: running.hostname,
         "version()": lambda: version, "@@version": lambda: version, "database()": lambda: None,
     }

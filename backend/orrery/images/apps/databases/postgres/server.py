@@ -6,7 +6,6 @@ same Pod need no password."""
 from __future__ import annotations
 
 import re
-from datetime import UTC, datetime
 from typing import Any
 
 import orjson
@@ -16,6 +15,7 @@ from orrery.images.apps.databases.protocol import DatabaseReply
 from orrery.images.apps.databases.saving import is_too_much
 from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, matters, note_on, statements
 from orrery.kernel import SECOND
+from orrery.machinery.portable import utc_time
 from orrery.userland.container_image import ServerContainer
 from orrery.userland.shell.context import Ask
 
@@ -138,7 +138,7 @@ def _version(running: ServerContainer) -> str:
 
 def _functions(running: ServerContainer, user: str, database: str) -> dict[str, Any]:
     def now() -> str:
-        return f"{datetime.fromtimestamp(running.host.wall_ns() // SECOND, UTC):%Y-%m-%d %H:%M:%S}+00"
+        return f"{utc_time(running.host.wall_ns() // SECOND):%Y-%m-%d %H:%M:%S}+00"
 
     version = f"PostgreSQL {_version(running)} on x86_64-pc-linux-gnu, compiled by gcc, 64-bit"
     return {

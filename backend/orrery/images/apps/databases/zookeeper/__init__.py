@@ -3,7 +3,6 @@ clients only while it hears from a majority. The election of a leader is not sim
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
 from typing import Any
 
 import orjson
@@ -21,6 +20,7 @@ from orrery.images.apps.databases.zookeeper.ensemble import (
 )
 from orrery.images.building import anywhere, server_image
 from orrery.kernel import MILLISECOND, SECOND
+from orrery.machinery.portable import utc_time
 from orrery.userland.container_image import ServerContainer
 from orrery.userland.options import ParsedOptions
 from orrery.userland.shell.context import Io
@@ -68,7 +68,7 @@ def answer(running: ServerContainer, body: str) -> DatabaseReply:
 
 def _log_check(running: ServerContainer, number: str) -> None:
     seconds, rest_ns = divmod(running.host.wall_ns(), SECOND)
-    begin = f"{datetime.fromtimestamp(seconds, UTC):%Y-%m-%d %H:%M:%S},{rest_ns // MILLISECOND:03} [myid:{number}]"
+    begin = f"{utc_time(seconds):%Y-%m-%d %H:%M:%S},{rest_ns // MILLISECOND:03} [myid:{number}]"
     for text in ("Accepted socket connection", "Processing ruok command", "Closed socket connection"):
         running.log.write(f"{begin} - INFO  [NIOServerCxn.Factory:0.0.0.0/0.0.0.0:2181] - {text}\n")
 
@@ -111,7 +111,7 @@ def _children(tree: dict[str, Node], path: str) -> list[str]:
 def _description(tree: dict[str, Node], path: str) -> list[str]:
     node, lines = tree[path], list[str]()
     for letter, (number, seconds) in (("c", node["created"]), ("m", node["modified"])):
-        when = datetime.fromtimestamp(seconds, UTC)
+        when = utc_time(seconds)
         lines += [f"{letter}Zxid = {number:#x}", f"{letter}time = {when:%a %b %d %H:%M:%S UTC %Y}"]
     return [
         *lines, f"pZxid = {node['children']:#x}", f"cversion = {node['child_version']}",

@@ -1,0 +1,80 @@
+"""Starts, measures and stops processes."""
+
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+import psutil
+
+
+class ProcessActivity(NamedTuple):
+    """A process's CPU time so far. `is_runnable` says that it is computing, or waiting for a core or the disk."""
+
+    cpu_s: float
+    is_runnable: bool
+
+
+def start_child(command: Sequence[str], **options: Any) -> "subprocess.Popen[bytes]":
+    """Starts a process. On Windows it ends with this one; elsewhere it must exit when its connection closes."""
+    if sys.platform == "win32":
+        from orrery.system.windows_job import add_to_job
+
+        # A new group does not receive Ctrl-C, which is for the parent to handle.
+        child = subprocess.Popen(command, creationflags=subprocess.CREATE_NEW_PROCESS_GROUP, **options)
+        add_to_job(child.pid)
+        return child
+    return subprocess.Popen(command, **options)
+
+
+def family_of(process: int) -> "list[psutil.Process]":
+    """Returns a process and its descendants. In a Windows venv, python.exe only launches the real interpreter."""
+    try:
+        parent = psutil.Process(process)
+        return [parent, *parent.children(recursive=True)]
+    except psutil.Error:
+        return []
+
+
+def kill(process: int) -> None:
+    """Kills a process, unless it has already exited."""
+    with suppress(psutil.Error):
+        psutil.Process(process).kill()
+
+
+def activity_of(process: int) -> ProcessActivity | None:
+    """Returns what a process is doing, or None if the system does not say."""
+    try:
+        found = psutil.Process(process)
+        # On macOS and Windows, psutil reports sleeping processes as running.
+        is_runnable = psutil.LINUX and found.status() in (psutil.STATUS_RUNNING, psutil.STATUS_DISK_SLEEP)
+        return ProcessActivity(sum(found.cpu_times()[:2]), is_runnable)
+    except psutil.Error:
+        return None
+
+
+def lower_priority(niceness: int) -> None:
+    """Lets other processes run before this one."""
+    if sys.platform == "win32":
+        psutil.Process().nice(psutil.BELOW_NORMAL_PRIORITY_CLASS)
+    elif hasattr(os, "nice"):  # Pyodide has none
+        os.nice(niceness)
+
+
+def known_signals(*names: str) -> list[signal.Signals]:
+    """Returns those of the named signals that this system has."""
+    return [signal.Signals[name] for name in names if hasattr(signal, name)]
+
+
+def reap_orphans() -> None:
+    """Reaps the checkpoints of ended runs, which a container's first process inherits and would keep as zombies."""
+    def reap(*_: object) -> None:
+        with suppress(ChildProcessError):
+            while os.waitpid(-1, os.WNOHANG)[0]:
+                pass
+
+    if os.getpid() == 1:
+        signal.signal(signal.SIGCHLD, reap)

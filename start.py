@@ -1,0 +1,103 @@
+# /// script
+# requires-python = ">=3.8,<3.15"
+# ///
+"""Installs Orrery with its locked dependencies into .venv, and starts the demo. Works on Linux, macOS and Windows.
+
+    uv run start.py            start the demo shop; further options go to `orrery serve`
+    uv run start.py --test     run the tests that work on every system; further options go to pytest
+
+This file also runs on a Python that is too old for Orrery. uv then finds or downloads a suitable one.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import sysconfig
+
+from hatch_build import EXTRACTOR, ROOT, STAMP, bundle_sources, digest, fail, install, is_built, is_current, say
+
+VENV = ROOT / ".venv"
+PYTHON = VENV / ("Scripts/python.exe" if os.name == "nt" else "bin/python")
+# Relative to ROOT, because uv splits the path of a constraints file at spaces.
+RUN_LOCK, DEV_LOCK = "requirements/run.txt", "requirements/dev.txt"
+TEST_TOOLS = ("pytest", "hypothesis", "httpx")
+PORTABLE_TESTS = (
+    "tests/kernel", "tests/raft", "tests/main_job", "tests/system", "tests/repository/test_repository_checkout.py",
+)
+
+
+def main(arguments: list[str]) -> int:
+    uv = os.environ.get("UV") or shutil.which("uv")
+    if uv is None:
+        fail("this script needs uv: install it as README.md describes, then run 'uv run start.py'.")
+    if not has_environment():
+        create_environment(uv)
+    pip_install = [uv, "pip", "install", "--python", str(PYTHON), "--compile-bytecode"]
+    install_orrery(pip_install)
+    if arguments[:1] != ["--test"]:
+        has_own_cluster = any(each.partition("=")[0] == "--from" for each in arguments)
+        return run_module("orrery", "serve", "--open", *([] if has_own_cluster else ["--demo"]), *arguments)
+    install([*pip_install, "--constraint", DEV_LOCK, *TEST_TOOLS], "uv")
+    os.chdir(ROOT)
+    selection = "portable or not (integration or long)"
+    return run_module("pytest", "--quiet", "-m", selection, *PORTABLE_TESTS, *arguments[1:])
+
+
+def has_environment() -> bool:
+    """Returns whether .venv has a working Python of a supported version."""
+    check = [str(PYTHON), "-c", "import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))"]
+    try:
+        return subprocess.call(check, stderr=subprocess.DEVNULL) == 0
+    except OSError:
+        return False
+
+
+def create_environment(uv: str) -> None:
+    """Creates .venv. It includes pip, which `make` and `orrery site` use."""
+    # Some locked packages have no wheels for 32-bit or ARM Windows. The latter emulates x86-64.
+    lacks_wheels = sysconfig.get_platform() in ("win32", "win-arm64")
+    wanted = "cpython-3.13-windows-x86_64-none" if lacks_wheels else ">=3.11,<3.15"
+    command = [uv, "venv", "--no-project", "--python", wanted, str(VENV)]
+    if (VENV / "pyvenv.cfg").exists():
+        say(f"replacing {VENV}, whose Python does not work here")
+        command.append("--clear")
+    say("setting up Python")
+    install([*command, "--seed"], "uv")
+
+
+def install_orrery(pip_install: list[str]) -> None:
+    """Installs the dependencies and builds the page, unless nothing has changed since the last time."""
+    recipes = [ROOT / name for name in (RUN_LOCK, "pyproject.toml", "hatch_build.py")]
+    stamp = f"{digest([*recipes, EXTRACTOR, *bundle_sources()])} {ROOT.as_uri()}"
+    if is_current(VENV, stamp) and is_built():
+        return
+    say("installing the dependencies and building the page (one or two minutes, once)")
+    install([*pip_install, "--no-deps", "--require-hashes", "--only-binary", ":all:", "-r", RUN_LOCK], "uv")
+    install([*pip_install, "--no-deps", "--reinstall", "--build-constraint", DEV_LOCK, "--editable", "."], "uv")
+    (VENV / STAMP).write_text(stamp)
+
+
+def run_module(*arguments: str) -> int:
+    """Runs a module in .venv, leaves Ctrl-C to it, and returns its exit code."""
+    command = [str(PYTHON), "-m", *arguments]
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # without bytecode, every start takes seconds longer
+    if os.name != "nt":
+        os.execv(PYTHON, command)
+    sys.path.append(str(ROOT / "backend"))
+    from orrery.system.windows_job import add_to_job
+
+    signal.signal(signal.SIGINT, lambda *_: None)
+    with subprocess.Popen(command) as child:
+        add_to_job(child.pid, with_children=False)
+        return child.wait()
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(main(sys.argv[1:]))
+    except KeyboardInterrupt:
+        sys.exit(130)

@@ -1,0 +1,110 @@
+"""Commands cope with Windows' code pages, shells and names, and say what needs WSL."""
+
+import json
+import os
+import subprocess
+import sys
+
+import pytest
+from fastapi import APIRouter, FastAPI
+from starlette.testclient import TestClient
+from waiting import HANG_S
+
+from orrery.cli.application import run as orrery
+from orrery.cli.headless import PipeReader, started
+from orrery.machinery.portable import utc_time
+from orrery.server.web import pki, server
+from orrery.server.web.api import checks
+from orrery.server.web.page_files import PageFiles
+from orrery.system import browsers, console, features
+
+ECHOING_BROWSER = """
+import os, sys
+ends = 3, 4
+for argument in sys.argv:
+    if argument.startswith("--remote-debugging-io-pipes="):
+        import msvcrt
+        ends = [msvcrt.open_osfhandle(int(each), 0) for each in argument.partition("=")[2].split(",")]
+os.write(ends[1], os.read(ends[0], 100))
+"""
+
+
+@pytest.mark.parametrize("line", [
+    "check .", "site public", "chaos", "bench", "lesson export lecture a.mp4", "serve --class --in-browser",
+    "grade a.json --ray 127.0.0.1:1",
+])
+def test_what_windows_lacks_is_refused_in_one_sentence(line, monkeypatch, capsys):
+    monkeypatch.setattr(features, "IS_UNIX", False)
+    assert orrery(line.split()) == 2
+    (sentence,) = capsys.readouterr().err.splitlines()
+    assert "run Orrery in WSL" in sentence
+
+
+def test_the_check_on_the_page_names_wsl_in_both_languages(monkeypatch):
+    monkeypatch.setattr(features, "IS_UNIX", False)
+    app, api = FastAPI(), APIRouter()
+    checks.add(api, 0)
+    app.include_router(api)
+    news = TestClient(app).post("/check").json()
+    assert news["type"] == "error" and "WSL" in news["text"]["en"] and "WSL" in news["text"]["ko"]
+
+
+@pytest.mark.integration
+@pytest.mark.portable
+@pytest.mark.parametrize(("code_page", "shown"), [("cp949", "강의.yaml"), ("cp1252", r"\uac15\uc758.yaml")])
+def test_redirected_output_survives_the_code_page(code_page, shown, tmp_path):
+    def output(*arguments):
+        command = [sys.executable, "-m", "orrery", "lesson", *arguments]
+        return subprocess.check_output(command, cwd=tmp_path, env=os.environ | {"PYTHONIOENCODING": code_page})
+
+    assert shown in output("new", "강의.yaml").decode(code_page)
+    assert json.loads(output("schema")) == json.loads((tmp_path / "lesson.schema.json").read_bytes())
+
+
+def test_patterns_are_expanded_for_windows_shells(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    for name in ("[1] b.json", "[1] a.json", "1 c.json"):
+        (tmp_path / name).touch()
+    monkeypatch.setattr(sys, "platform", "win32")
+    unchanged = ["*.csv", "http://a/?b#c", "[1] c.json"]
+    assert console.expanded(["[1]*.json", *unchanged]) == ["[1] a.json", "[1] b.json", *unchanged]
+
+
+def test_a_computer_may_have_a_korean_name(tmp_path, monkeypatch):
+    monkeypatch.setattr("socket.gethostname", lambda: "강의실-PC")
+    assert pki.credentials(tmp_path, server._certificate_names(server.ServerOptions())).certificate_file.exists()
+
+
+def test_scripts_keep_their_media_type_whatever_the_registry_says(tmp_path, monkeypatch):
+    monkeypatch.setattr("starlette.responses.guess_type", lambda path: ("text/plain", None))
+    (tmp_path / "main.js").touch()
+    assert "javascript" in TestClient(PageFiles(directory=tmp_path)).get("/main.js").headers["content-type"]
+
+
+def test_dates_have_the_same_range_everywhere():
+    assert [utc_time(each).year for each in (-10**9, 200 * 10**9)] == [1938, 8307]
+
+
+def test_a_browser_gets_its_devtools_pipes():
+    (its_input, our_output), (our_input, its_output) = os.pipe(), os.pipe()
+    browser = [sys._base_executable, "-c", ECHOING_BROWSER]
+    command, options = browsers.with_devtools_pipes(browser, its_input, its_output)
+    with started(command, **options):
+        os.write(our_output, b"{}\0")
+        for descriptor in (its_input, its_output, our_output):
+            os.close(descriptor)
+        reader = PipeReader(our_input)
+        assert [reader.read(HANG_S), reader.read(HANG_S)] == [b"{}\0", b""]
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="WSL is Linux")
+def test_under_wsl_the_windows_browser_opens(tmp_path, monkeypatch):
+    powershell = tmp_path / "powershell.exe"
+    powershell.write_text('#!/bin/sh\necho "$4 $WSLENV $ORRERY_PAGE" > "$0.log"\n')
+    powershell.chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    monkeypatch.delenv("BROWSER", raising=False)
+    monkeypatch.setattr("platform.release", lambda: "6.6.87.2-microsoft-standard-WSL2")
+    address = "http://127.0.0.1:8000/a'b;$c#present=d"
+    browsers.open_in_browser(address)
+    assert (tmp_path / "powershell.exe.log").read_text() == f"Start-Process $env:ORRERY_PAGE ORRERY_PAGE {address}\n"
