@@ -99,6 +99,7 @@ def test_a_class_is_taught_killed_resumed_and_graded(tmp_path, monkeypatch):
     folder, etcd_port = tmp_path / FOLDER, free_port()
     folder.mkdir()
     monkeypatch.chdir(folder)
+    monkeypatch.setattr("waiting.LOOK_S", 0.4)  # under Wine, frequent requests would take a whole core
     monkeypatch.setenv("XDG_CACHE_HOME", str(folder / "cache"))
     save_as_powershell_does(folder / LESSON, Path(__file__).with_name("week.yaml").read_text("utf-8"))
     etcd_ports = f"--etcd-ports={etcd_port},{free_port()},{free_port()}"

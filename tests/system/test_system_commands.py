@@ -1,13 +1,14 @@
 """Commands cope with Windows' code pages, shells and names, and say what needs WSL."""
 
+import asyncio
 import json
 import os
 import subprocess
 import sys
 
+import httpx
 import pytest
 from fastapi import APIRouter, FastAPI
-from starlette.testclient import TestClient
 from waiting import HANG_S
 
 from orrery.cli.application import run as orrery
@@ -29,6 +30,10 @@ os.write(ends[1], os.read(ends[0], 100))
 """
 
 
+def ask(app, method, path):
+    return asyncio.run(httpx.AsyncClient(transport=httpx.ASGITransport(app)).request(method, f"http://test{path}"))
+
+
 @pytest.mark.parametrize("line", [
     "check .", "site public", "chaos", "bench", "lesson export lecture a.mp4", "serve --class --in-browser",
     "grade a.json --ray 127.0.0.1:1",
@@ -45,12 +50,11 @@ def test_the_check_on_the_page_names_wsl_in_both_languages(monkeypatch):
     app, api = FastAPI(), APIRouter()
     checks.add(api, 0)
     app.include_router(api)
-    news = TestClient(app).post("/check").json()
+    news = ask(app, "POST", "/check").json()
     assert news["type"] == "error" and "WSL" in news["text"]["en"] and "WSL" in news["text"]["ko"]
 
 
 @pytest.mark.integration
-@pytest.mark.portable
 @pytest.mark.parametrize(("code_page", "shown"), [("cp949", "강의.yaml"), ("cp1252", r"\uac15\uc758.yaml")])
 def test_redirected_output_survives_the_code_page(code_page, shown, tmp_path):
     def output(*arguments):
@@ -78,7 +82,7 @@ def test_a_computer_may_have_a_korean_name(tmp_path, monkeypatch):
 def test_scripts_keep_their_media_type_whatever_the_registry_says(tmp_path, monkeypatch):
     monkeypatch.setattr("starlette.responses.guess_type", lambda path: ("text/plain", None))
     (tmp_path / "main.js").touch()
-    assert "javascript" in TestClient(PageFiles(directory=tmp_path)).get("/main.js").headers["content-type"]
+    assert "javascript" in ask(PageFiles(directory=tmp_path), "GET", "/main.js").headers["content-type"]
 
 
 def test_dates_have_the_same_range_everywhere():

@@ -98,8 +98,9 @@ def test_a_client_that_vanishes_while_being_accepted_does_not_close_the_port(vis
     assert visit(greet) == [b"hello"] and not errors
 
 
-@pytest.mark.skipif(connections.HAS_UNIX_SOCKETS, reason="gRPC's threads would disturb later tests that fork")
-def test_the_private_grpc_port_speaks_only_to_the_holder_of_the_key():
+@pytest.mark.integration
+@pytest.mark.portable
+def test_the_private_grpc_port_speaks_only_to_the_holder_of_the_key(monkeypatch):
     async def connect_twice():
         server, holder, stranger = grpc.aio.server(), Receiver(), Receiver()
         connect_with_key = PrivatePorts().add(server, "0")
@@ -116,6 +117,7 @@ def test_the_private_grpc_port_speaks_only_to_the_holder_of_the_key():
         await server.stop(0)
         return stranger.data
 
+    monkeypatch.setattr(connections, "HAS_UNIX_SOCKETS", False)
     assert asyncio.run(connect_twice()) == b""
 
 

@@ -4,7 +4,7 @@ import math
 import os
 from collections import deque
 from collections.abc import Callable, Sequence
-from concurrent.futures import FIRST_COMPLETED, Executor, Future, ProcessPoolExecutor, wait
+from concurrent.futures import FIRST_COMPLETED, Executor, Future, ProcessPoolExecutor, ThreadPoolExecutor, wait
 from concurrent.futures.process import BrokenProcessPool
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -53,7 +53,7 @@ def grade_all(
     files: Sequence[GradedFile], executor: Executor | None, jobs: int, budget_s: float, progress: Progress
 ) -> None:
     """`executor`: a Ray cluster; None: processes on this machine. `jobs`: how many attempts are graded at once."""
-    pool, share_s = executor or ProcessPoolExecutor(jobs, initializer=start_worker), budget_s / SHARES
+    pool, share_s = executor or _local_pool(jobs), budget_s / SHARES
     works = [_FileWork(file, _replays(file), budget_s) for file in files]
     running: dict[Future[_Timed], tuple[_FileWork, _Replay, float]] = {}
     count = sum(len(each.waiting) for each in works)
@@ -85,6 +85,11 @@ def grade_all(
     for work in works:
         for name, grades in work.grades.items():
             work.file.take_best(name, grades)
+
+
+def _local_pool(jobs: int) -> Executor:
+    """Returns processes that fork for each attempt, or else threads that start a new interpreter for each."""
+    return ProcessPoolExecutor(jobs, initializer=start_worker) if has_fork() else ThreadPoolExecutor(jobs)
 
 
 def _replays(file: GradedFile) -> deque[_Replay]:
