@@ -37,6 +37,7 @@ STAMP = ".stamp"
 LOG = Path("build", "install.log")
 OLDEST_PYTHON = (3, 11)
 FAILURE = "orrery: error: "
+NPM_WAITS = ("--fetch-timeout=60000", "--fetch-retry-maxtimeout=10000")  # its defaults make a firewall look like a hang
 # Each installer's registry, and the variable that selects a mirror.
 REGISTRIES = {
     "pip": ("the Python package index", "PIP_INDEX_URL"), "uv": ("the Python package index", "UV_DEFAULT_INDEX"),
@@ -84,7 +85,7 @@ def make_bundle() -> None:
         return
     say("building the browser bundle (about half a minute, once)")
     # --include=dev: the compilers are development dependencies, which NODE_ENV=production would leave out.
-    install([*npm_command(), "ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"], "npm")
+    install([*npm_command(), "ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund", *NPM_WAITS], "npm")
     install([*npm_command(), "run", "build"], "npm")
     (BUNDLE / STAMP).write_text(stamp)
 

@@ -57,7 +57,7 @@ def has_environment() -> bool:
 
 
 def create_environment(uv: str) -> None:
-    """Creates .venv. It includes pip, which `make` and `orrery site` use."""
+    """Creates .venv with a suitable Python, which uv downloads if necessary."""
     # Some locked packages have no wheels for 32-bit or ARM Windows. The latter emulates x86-64.
     lacks_wheels = sysconfig.get_platform() in ("win32", "win-arm64")
     wanted = "cpython-3.13-windows-x86_64-none" if lacks_wheels else ">=3.11,<3.15"
@@ -66,7 +66,7 @@ def create_environment(uv: str) -> None:
         say(f"replacing {VENV}, whose Python does not work here")
         command.append("--clear")
     say("setting up Python")
-    install([*command, "--seed"], "uv")
+    install(command, "uv")
 
 
 def install_orrery(pip_install: list[str]) -> None:
@@ -78,6 +78,7 @@ def install_orrery(pip_install: list[str]) -> None:
     say("installing the dependencies and building the page (one or two minutes, once)")
     install([*pip_install, "--no-deps", "--require-hashes", "--only-binary", ":all:", "-r", RUN_LOCK], "uv")
     install([*pip_install, "--no-deps", "--reinstall", "--build-constraint", DEV_LOCK, "--editable", "."], "uv")
+    install([*pip_install, "pip"], "uv")  # for `make` and `orrery site`
     (VENV / STAMP).write_text(stamp)
 
 
