@@ -152,3 +152,21 @@ def test_the_private_address_is_gone_from_the_page_and_works_once(classroom: Liv
     secrets = re.findall("#present=([\\w-]+)", Path(classroom.log).read_text())
     assert len(secrets) == 2
     assert classroom.post("/api/access/presenter", {"secret": secrets[0]})[0] == 403
+
+
+def test_the_presenter_picks_another_address_and_sees_advice_when_none_is_left(enter, classroom):
+    wifi, cable = "http://192.168.0.7:8000", "http://10.1.1.5:8000"
+    network = {"address": wifi, "addresses": [{"url": wifi, "interface": "Wi-Fi"}, {"url": cable, "interface": "LAN"}]}
+    presenter = enter("present=" + re.findall("#present=([\\w-]+)", classroom.log.read_text())[-1])
+    presenter.part("invite").wait_for()
+    view = presenter.page.request.get(f"{classroom.address}/api/access").json()
+    presenter.page.route("**/api/access", lambda route: route.fulfill(json=view | network))
+    presenter.part("invite").click()
+    presenter.expect(lambda: presenter.text("invitation-address") == wifi)
+    presenter.part("invitation-choice").select_option(label="10.1.1.5 · LAN")
+    presenter.expect(lambda: "10.1.1.5" in presenter.part("invitation").locator("img").get_attribute("src"))
+    presenter.page.reload()
+    presenter.part("invite").click()
+    presenter.expect(lambda: presenter.text("invitation-address") == cable)
+    network.clear()
+    presenter.expect(lambda: "--host 0.0.0.0" in presenter.text("invitation-closed"))

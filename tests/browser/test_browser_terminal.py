@@ -126,3 +126,17 @@ def test_vi_saves_a_file_and_keeps_its_keys_from_the_page(stage: Stage) -> None:
     stage.expect(lambda: stage.part("file-editor").count() == 0)
     type_line(stage, "cat note.yaml")
     stage.wait("the file has the text", lambda: "list:\n  - 한글\n" in printed(stage))
+
+
+def test_hangul_is_composed_from_the_events_that_safari_sends(stage: Stage) -> None:
+    stage.open()
+    stage.go("terminal")
+    stage.wait("the prompt is shown", lambda: "root@cp-1:~#" in printed(stage))
+    stage.page.keyboard.type("echo ")
+    for text in ("ㅎ", "하", "한", "ㄱ", "그", "글", "그리"):
+        stage.page.locator(".xterm-helper-textarea").evaluate(
+            "(area, fields) => area.dispatchEvent(new InputEvent('input', fields))",
+            {"data": text, "inputType": "insertText" if text in "ㅎㄱ" else "insertReplacementText"},
+        )
+    stage.page.keyboard.press("Enter")
+    stage.wait("the syllables are printed", lambda: "\n한그리\n" in printed(stage))

@@ -1,6 +1,7 @@
 """The README's ways to start Orrery, and its largest cluster."""
 
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -60,6 +61,27 @@ def test_make_run_opens_the_page_and_for_a_class_its_private_address(tmp_path, m
         assert httpx.get(f"{address}/api/object", params=shop).json()["object"]["status"]["readyReplicas"] == 3
         sockets = (each for child in psutil.Process(process.pid).children(True) for each in child.net_connections())
         assert {each.laddr.ip for each in sockets if each.status == "LISTEN"} == {"127.0.0.1"}
+
+
+def test_uv_installs_the_locked_versions_and_starts_the_demo(tmp_path):
+    """The copy includes the built page, which `make setup` has made in the same way."""
+    copy = tmp_path / "내 Orrery"
+    shutil.copytree(ROOT, copy, ignore=lambda folder, names: [
+        name for name in names
+        if name in ("node_modules", "__pycache__") or (folder == str(ROOT) and name.startswith((".", "build", "artif")))
+    ])
+
+    def uv(arguments):
+        return ["uv", "run", "start.py", *arguments.split()]
+
+    with started(uv, copy, BROWSER="true") as (_, address), http_client(address) as page:
+        assert "cart" in page.get("/api/objects?resource=deployments").text
+    installed = subprocess.check_output([copy / ".venv/bin/pip", "freeze", "--exclude-editable"], text=True).split()
+    locked = (ROOT / "requirements/run.txt").read_text().split()
+    assert installed and {each.lower().replace("_", "-") for each in installed} <= {*locked}
+    assert not (copy / "uv.lock").exists()
+    assert subprocess.call(uv("--help"), cwd=copy, env=os.environ | {"UV_OFFLINE": "1", "UV_NO_CACHE": "1"}) == 0
+    assert subprocess.call(uv("--test -k hangs"), cwd=copy) == 0
 
 
 def test_an_installed_package_serves_its_page(tmp_path):

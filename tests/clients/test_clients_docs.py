@@ -51,6 +51,7 @@ make() { command make -n -C "$ROOT" "$@" > /dev/null; }
 reads() { "$PYTHON" "$ROOT/tests/support/command_lines.py" "$@"; }
 prints() { grep -F -- "$1" <<< "$2" || { echo "$2"; false; }; }
 docker() { reads docker "$@"; }
+uv() { reads uv "$@"; }
 pip() { reads pip "$@"; }
 ray() { reads ray "$@"; }
 curl() { "$PYTHON" -c 'import sys, urllib.request as u; print(u.urlopen(sys.argv[-1]).read().decode())' "$@"; }
@@ -108,15 +109,15 @@ def test_every_code_block_has_a_language_that_is_tested() -> None:
     for page in MANUAL:
         text = page.read_text()
         languages = [name for name, _ in BLOCK.findall(text)]
-        # nginx: test_browser_proxy.py; output: test_check_command.py
-        assert {*languages} <= {"sh", "text", "yaml", "python", "nginx", "output"}, page.name
+        # nginx: test_browser_proxy.py; output: test_check_command.py; powershell: test_cli_install.py
+        assert {*languages} <= {"sh", "text", "yaml", "python", "nginx", "output", "powershell"}, page.name
         fences = re.findall(r"^```", text, re.MULTILINE)
         assert len(fences) == 2 * len(languages), f"{page.name}: a block has no language"
 
 
 @pytest.mark.parametrize("line", [
     "orrery serve --clas", "orrery serve --port many", "orrery serve --config none.yaml", "orrery sreve",
-    "pip install '.[rays]'", "pip install orrery",
+    "pip install '.[rays]'", "pip install orrery", "uv run start.py --clas", "uv run stat.py",
     "docker build -f . -t orrery .", "docker run -p 8000:800 orrery",
     "docker run -v orrery:/data orrery", "docker run orrery serve --hots 0.0.0.0", "docker run orrrery",
 ])

@@ -26,7 +26,7 @@ from orrery.userland.tools.table import TOOLS
 
 pytestmark = pytest.mark.integration
 
-READ_ONLY = ("docker", "make", "orrery", "pip", "ray")
+READ_ONLY = ("docker", "make", "orrery", "pip", "ray", "uv")
 
 NEITHER = {
     **dict.fromkeys((
@@ -47,6 +47,8 @@ NEITHER = {
     **dict.fromkeys(("helm template", "kustomize build", "kubectl cluster-info dump"), "makes input for a check"),
     **dict.fromkeys(("sudo apt install ffmpeg chromium", "brew install ffmpeg google-chrome"),
                     "installs programs on the real machine"),
+    **dict.fromkeys(("pipx install uv", "brew install uv", "winget install astral-sh.uv", "wsl --shutdown"),
+                    "sets up the real machine"),
     "kill -9": "the sentence is about the process of the server",
     "kubeadm config print init-defaults": "a real kubeadm makes the file that the sentence is about",
     "line 10, scheduler.profiles[0].plugins.score.enabled[0].name: there is no plugin ImageLocalty; did you mean "

@@ -37,6 +37,12 @@ def test_only_one_module_forks() -> None:
     assert [path.name for path in PACKAGE.rglob("*.py") if "os.fork(" in path.read_text()] == ["forks.py"]
 
 
+def test_only_the_system_package_asks_for_the_operating_system() -> None:
+    asking = re.compile(r"(sys\.platform| os\.name|psutil\.(LINUX|MACOS|WINDOWS)|AF_UNIX|import (fcntl|resource)\n)")
+    others = (path for path in PACKAGE.rglob("*.py") if path.parent != PACKAGE / "system")
+    assert [path.name for path in others if asking.search(path.read_text())] == ["forks.py"]
+
+
 def test_no_two_public_classes_have_the_same_name() -> None:
     places: dict[str, list[str]] = {}
     for path in sorted(PACKAGE.rglob("*.py")):
@@ -55,7 +61,7 @@ def test_lockfiles_have_hashes_and_no_urls() -> None:
             assert "--hash=sha256:" in requirement
 
 
-@pytest.mark.parametrize("name", ["Makefile", "Dockerfile", "tests/support/pythons.py"])
+@pytest.mark.parametrize("name", ["Makefile", "Dockerfile", "start.py", "tests/support/pythons.py"])
 def test_locked_packages_are_installed_without_resolving_them_again(name: str) -> None:
     installs = [line for line in (ROOT / name).read_text().splitlines() if "--require-hashes" in line]
     assert installs and all("--no-deps" in line for line in installs)
@@ -99,3 +105,4 @@ def test_build_requirements_are_also_development_dependencies() -> None:
 
 def test_generated_files_are_not_committed() -> None:
     assert tracked("static/build/*", "backend/orrery/machinery/data/*", "artifacts/*", "*/node_modules/*") == []
+    assert tracked("uv.lock") == []

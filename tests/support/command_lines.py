@@ -45,6 +45,14 @@ def check_pip(arguments: Sequence[str]) -> None:
         raise WrongLine(f"there is no {what}")
 
 
+def check_uv(arguments: Sequence[str]) -> None:
+    """`uv run start.py`, with --test or the options of `orrery serve`."""
+    if [*arguments[:2]] != ["run", "start.py"]:
+        raise WrongLine("uv is only used to run start.py")
+    if [*arguments[2:]] != ["--test"]:
+        check("orrery", ["serve", *arguments[2:]])
+
+
 def check_docker(arguments: Sequence[str]) -> None:
     """`docker build`, and `docker run` of the image: its volume, the published ports, and orrery's own options."""
     parser = argparse.ArgumentParser()
@@ -85,6 +93,8 @@ def check(program: str, arguments: Sequence[str]) -> None:
     """Raises an exception if the line is wrong."""
     if program == "pip":
         check_pip(arguments)
+    elif program == "uv":
+        check_uv(arguments)
     elif program == "docker":
         check_docker(arguments)
     elif program == "make":

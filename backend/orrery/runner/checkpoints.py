@@ -20,7 +20,7 @@ import psutil
 
 from orrery.kernel.units import SECOND
 from orrery.run.trials.forks import fork, resume_in_fork
-from orrery.system.processes import kill
+from orrery.system.processes import kill, own_memory
 
 EVERY_S = 0.6  # computing time between two checkpoints, at least: they slow the run down by about a tenth
 NEAR_NS = 600 * SECOND  # from the present: here a branch begins within a second or two
@@ -174,9 +174,8 @@ def _serve_orders(orders: socket.socket) -> None:
 def size_of(process: int) -> ProcessSize:
     """The memory that a process takes. Only Linux tells how much of it is shared; elsewhere half is assumed."""
     try:
-        if psutil.LINUX:
-            found = psutil.Process(process).memory_full_info()
-            return ProcessSize(found.pss, found.uss)
+        if (sizes := own_memory(process)) is not None:
+            return ProcessSize(*sizes)
         half = max(SIZE, psutil.Process().memory_info().rss // 2)
         return ProcessSize(half, half)
     except psutil.Error:

@@ -56,6 +56,14 @@ def activity_of(process: int) -> ProcessActivity | None:
         return None
 
 
+def own_memory(process: int) -> tuple[int, int] | None:
+    """Returns a process's proportional and private bytes, which only Linux reports. Raises psutil.Error."""
+    if not psutil.LINUX:
+        return None
+    found = psutil.Process(process).memory_full_info()
+    return found.pss, found.uss
+
+
 def lower_priority(niceness: int) -> None:
     """Lets other processes run before this one."""
     if sys.platform == "win32":

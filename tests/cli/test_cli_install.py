@@ -1,0 +1,91 @@
+"""Installation explains its failures in one sentence, and the recipes for GitHub and Docker are valid."""
+
+import json
+import os
+import re
+import runpy
+import shutil
+import subprocess
+import sys
+
+import pytest
+import yaml
+from command_lines import parsed
+from live_server import ROOT
+from manual import blocks_of
+
+from orrery.bench.ports import free_port
+
+WORKFLOW = ROOT / ".github/workflows/systems.yml"
+
+
+@pytest.fixture(scope="module")
+def build():
+    return runpy.run_path(ROOT / "hatch_build.py")
+
+
+@pytest.mark.parametrize(("system", "remedy"), [("darwin", "brew"), ("win32", "winget"), ("linux", "package manager")])
+def test_an_old_python_gets_the_remedy_for_its_system(system, remedy, build):
+    build["get_metadata_hook"]()
+    with pytest.raises(SystemExit, match=f"3.11 to 3.14.*{remedy}"), pytest.MonkeyPatch.context() as patch:
+        patch.setattr(sys, "platform", system)
+        patch.setattr(sys, "version_info", (3, 9, 6))
+        build["get_metadata_hook"]()
+
+
+def test_make_gives_a_mac_no_advice_for_debian(tmp_path):
+    (tmp_path / "uname").write_text("#!/bin/sh\necho Darwin\n")
+    (tmp_path / "uname").chmod(0o755)
+    command = ["make", "-C", ROOT, "run", "PYTHON=false", f"VENV={tmp_path}/venv"]
+    path = {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
+    said = subprocess.run(command, env=os.environ | path, capture_output=True, text=True, check=False).stderr
+    assert "brew install" in said and "apt-get" not in said
+
+
+@pytest.mark.parametrize(("tool", "output", "remedy"), [
+    ("npm", "npm error code ENOTFOUND", '$env:npm_config_registry="URL"'),
+    ("npm", "npm error code SELF_SIGNED_CERT_IN_CHAIN", "$env:NODE_EXTRA_CA_CERTS"),
+    ("pip", "(from versions: none)", "$env:PIP_INDEX_URL"), ("uv", "Failed to download `x/cpython-3.14`", "winget"),
+    ("npm", "src/a.ts: Unexpected token", "npm failed"),
+])
+def test_an_installers_failure_has_a_remedy_for_powershell(tool, output, remedy, build, monkeypatch):
+    monkeypatch.setattr(sys, "platform", "win32")
+    assert remedy in build["diagnosis"](output, tool)
+
+
+@pytest.mark.integration
+def test_a_blocked_registry_gives_one_sentence(tmp_path):
+    for name in ("start.py", "hatch_build.py", "pyproject.toml", "requirements/run.txt",
+                 "backend/orrery/machinery/extract.py"):
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(ROOT / name, tmp_path / name)
+    blocked = {"UV_DEFAULT_INDEX": f"http://127.0.0.1:{free_port()}", "UV_HTTP_RETRIES": "0", "UV_NO_CACHE": "1"}
+    done = subprocess.run(
+        ["uv", "run", "start.py"], cwd=tmp_path, env=os.environ | blocked, capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 1 and "Traceback" not in done.stderr
+    assert done.stderr.splitlines()[-1].startswith("orrery: error: the Python package index cannot be reached")
+    assert blocked["UV_DEFAULT_INDEX"] in (tmp_path / "build/install.log").read_text()
+
+
+@pytest.mark.integration
+@pytest.mark.needs("actionlint")
+def test_the_workflow_runs_the_readmes_test_commands_on_three_systems():
+    subprocess.run(["actionlint", WORKFLOW], check=True)
+    job = yaml.safe_load(WORKFLOW.read_text())["jobs"]["test"]
+    assert [each.partition("-")[0] for each in job["strategy"]["matrix"]["os"]] == ["ubuntu", "macos", "windows"]
+    documented = re.findall(r"(?m)^(.*test) +#", "".join(blocks_of(ROOT / "README.md", "sh")))
+    assert [step["run"] for step in job["steps"] if "run" in step] == documented
+
+
+def test_dockers_default_command_shows_the_demo_to_a_class():
+    (command,) = re.findall(r"(?m)^CMD (.*)$", (ROOT / "Dockerfile").read_text())
+    options = parsed("orrery", json.loads(command)).params
+    assert options["demo"] and options["is_class"]
+
+
+def test_the_powershell_commands_are_those_for_other_shells():
+    (powershell,) = blocks_of(ROOT / "README.md", "powershell")
+    translated = re.sub(r'\$env:(\w+) = "(.*)"', r"export \1=\2", powershell)
+    translated = translated.replace("Scripts;$env:", "bin:$").replace("\\", "/")
+    assert translated in blocks_of(ROOT / "README.md", "sh")
