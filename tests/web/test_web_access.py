@@ -11,6 +11,7 @@ import httpx
 import pytest
 from fake_network import use_network
 from fake_runs import FakeRuns, application, browse
+from starlette.requests import HTTPConnection
 from starlette.routing import WebSocketRoute
 from starlette.websockets import WebSocket
 
@@ -260,6 +261,25 @@ def test_only_the_presenter_can_pick_another_address_of_this_machine(monkeypatch
         assert (await client.get("/api/access/code.svg?address=http://example.org")).status_code == 404
 
     browse(classroom.app, visit, "http://127.0.0.1:8000")
+
+
+def test_pages_that_reconnect_after_a_restart_stay_separate_people_when_they_reload() -> None:
+    classroom = Classroom()
+
+    def reconnect(token: str) -> Person:
+        headers = [(b"host", b"10.0.0.5:8000"), (b"cookie", f"orrery-person-8000={token}".encode())]
+        scope = {"type": "websocket", "path": "/ws", "query_string": b"", "server": ("10.0.0.5", 8000)}
+        return classroom.app.state.guard.check_socket(HTTPConnection({**scope, "headers": headers}))
+
+    first, second = reconnect("forgotten-1"), reconnect("forgotten-2")
+    assert first is not second and first.role is ClassRole.VIEWER
+
+    async def reload(client: httpx.AsyncClient) -> None:
+        cookie = {"cookie": "orrery-person-8000=forgotten-1"}
+        assert "orrery-person-8000" not in (await client.get("/", headers=cookie)).cookies
+        assert (await client.get("/api/access", headers=cookie)).json()["person"] == first.id
+
+    browse(classroom.app, reload, URL)
 
 
 def test_viewers_are_forgotten_before_presenters(monkeypatch: pytest.MonkeyPatch) -> None:

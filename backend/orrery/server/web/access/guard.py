@@ -95,6 +95,10 @@ class Guard:
         """The person who opens a websocket. Raises Refusal."""
         self._check_host(socket)
         _check_origin(socket)
+        if self.people.is_class and not any(map(self.people.knows, cookies_of_all_ports(socket, COOKIE))):
+            # A restart forgets viewers, and their pages reconnect without loading again. Work that they then start
+            # must belong to their cookie, not to their address.
+            self.people.readmit(token_of(socket), address_of(socket))
         person = self.person(socket)
         if self.people.is_class:
             need = route_of("WEBSOCKET", socket.url.path).need

@@ -129,6 +129,11 @@ class People:
         """The token of a new person."""
         return self._new_token(self._new_person(address))
 
+    def readmit(self, token: str, address: str) -> None:
+        """Makes an unknown token that of a new person. Like a page load, this counts as a request of its address."""
+        if token and not self.knows(token) and not self.has_many_requests(self.find("", address)):
+            self._add(_hash(token), self._new_person(address))
+
     def present(self, person: Person, secret: str) -> str | None:
         """Makes somebody the presenter and returns their new token; None if the secret is wrong."""
         if not self._secret or not hmac.compare_digest(secret.encode(), self._secret.encode()):
