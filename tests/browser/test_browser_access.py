@@ -170,3 +170,9 @@ def test_the_presenter_picks_another_address_and_sees_advice_when_none_is_left(e
     presenter.expect(lambda: presenter.text("invitation-address") == cable)
     network.clear()
     presenter.expect(lambda: "--host 0.0.0.0" in presenter.text("invitation-closed"))
+
+
+def test_a_link_to_an_exercise_opens_it_in_a_tab_that_follows_the_presenter(enter):
+    student = enter()
+    student.page.evaluate("location.hash = '#/exercise/run-this-pod'")
+    student.wait("the exercise is open", student.part("lab").count)

@@ -84,6 +84,11 @@
   // For the first click, but not on a whole class's phones; `tellMissingPart` tells of a failure.
   $effect(() => void (access.isKnown && !following && Promise.all([loadPanel(), loadPopups()]).catch(() => undefined)));
 
+  /** A student who opens a link to an exercise stops following the presenter. */
+  function workAloneIfLinked(event?: Event): void {
+    if (route.isExercises && event?.isTrusted !== false) access.following = false;
+  }
+
   onMount(() => {
     void attempt(access.start());
     const stopHandIns = exercise.watchAddress();
@@ -92,7 +97,8 @@
     addEventListener('hashchange', openLinked); // before the route's listener
     if (backend.isLive) addEventListener('vite:preloadError', tellMissingPart);
     const stopRoute = route.start();
-    if (route.isExercises) access.following = false;
+    workAloneIfLinked();
+    addEventListener('hashchange', workAloneIfLinked);
     void definitions.load();
     player.loadView = loadView;
     const stopPresenting = playByAddress();
@@ -107,6 +113,7 @@
       stopRoute();
       stopHandIns();
       removeEventListener('hashchange', openLinked);
+      removeEventListener('hashchange', workAloneIfLinked);
       removeEventListener('vite:preloadError', tellMissingPart);
     };
   });

@@ -10,17 +10,24 @@
   import { attempt } from '../actions/actions';
   import { branchName, openStored } from '../actions/branches';
   import { newBranches } from '../actions/newBranches.svelte';
+  import { access } from '../state/access.svelte';
+  import type { BranchView } from '../wire';
   import { readingMs } from '../model/reading';
 
   const STAYS_MS = 12_000;
   const restoring = $derived(store.branch?.state === 'making' ? store.branch : undefined);
-  const making = $derived(store.branches.filter((branch) => branch.state === 'making' && branch !== restoring && newBranches.awaited.includes(branch.id)));
+  const making = $derived(store.branches.filter((branch) => branch.state === 'making' && branch !== restoring && (newBranches.awaited.includes(branch.id) || isNextAttempt(branch))));
   const offered = $derived(store.branches.find((branch) => branch.id === newBranches.offered?.id && branch.id !== store.run?.branch));
   const problem = $derived(restoring || !store.branch?.message ? '' : localize(store.branch.message));
   const happened = $derived(restoring ? '' : sentence());
   let read = $state('');
   /** The earlier run, if another one has taken its place. */
   const earlier = $derived(store.change?.kind === 'replaced' && !teaching.playing ? store.change.earlier : undefined);
+
+  /** Whether this page is waiting for the branch, because its student has opened an exercise or gone back in one. */
+  function isNextAttempt(branch: BranchView): boolean {
+    return exercise.moving && branch.is_private && branch.owner === (access.view.role === 'presenter' ? '' : access.view.person);
+  }
 
   function sentence(): string {
     if (!store.change || exercise.moving || projector.shown) return '';
@@ -63,9 +70,10 @@
     </p>
   {/if}
   {#each making as branch (branch.id)}
-    <p class="aligned gap-12 pad-6-16" role="status" data-testid="branch-progress">
-      <span>{t('branch.creating', { name: branchName(branch) })}</span>
+    <p class="aligned wrapping gap-12 pad-6-16" role="status" data-testid="branch-progress">
+      <span>{isNextAttempt(branch) ? t('exercise.starting') : t('branch.creating', { name: branchName(branch) })}</span>
       <progress value={branch.progress} aria-label={t('branch.making', { percent: Math.floor(branch.progress * 100) })}></progress>
+      {#if branch.left_s}<span>{t('run.timeLeft', { seconds: branch.left_s })}</span>{/if}
     </p>
   {/each}
   {#if offered}

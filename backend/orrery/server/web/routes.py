@@ -112,7 +112,8 @@ ROUTES: Mapping[str, RouteRule] = {
         /api/story/flow/{number} /api/story/why /api/story/messages /api/sequence/{flow} /api/events /api/manifest
         /api/logs /api/object/logs /api/rights /api/rights/subjects /api/rights/question /api/rights/body
     """),
-    **_all(Need.LOOK, READ, "POST", "/api/answers /api/details"),
+    "POST /api/answers": RouteRule(Need.LOOK, READ, is_logged=False),
+    "POST /api/details": RouteRule(Need.LOOK, READ, is_logged=False),
     "GET /api/actions": RouteRule(Need.LOOK, READ),
     "GET /api/action/{number}": RouteRule(Need.ACT, READ, is_logged=False),
     "POST /api/action/line": RouteRule(Need.LOOK, READ, is_logged=False),

@@ -107,7 +107,7 @@
         <p class="notice red" role="alert">{attempts.problem}</p>
         <button class="button" onclick={() => attempts.open(id)}>{t('exercise.retry')}</button>
         <a class="link touch inline-aligned" href={chapter ? '#/course' : `#/exercises/${exam?.id ?? ''}`} data-testid="all-exercises">{t(chapter ? 'course.map' : exam ? 'exam.tasks' : 'exercise.all')}</a>
-      {:else}<p class="muted text-18" role="status">{t('exercise.starting')}</p>{/if}
+      {:else}<p class="muted text-18" role="status">{t('exercise.starting')}</p><progress aria-hidden="true"></progress>{/if}
     </div>
   </div>
 {:else}
