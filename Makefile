@@ -12,6 +12,8 @@ PYTHON ?= $(shell for p in /usr/bin/python3 python3 python3.14 python3.13 python
 
 PACKAGE  := pyproject.toml hatch_build.py $(wildcard backend/orrery/machinery/extract.py)
 FRONTEND := $(shell find frontend -name node_modules -prune -o -type f -print)
+# mypy skips the branches for other systems.
+WINDOWS_CODE = $(shell grep -l '"win32"' backend/orrery/system/*.py)
 TESTS    ?= tests
 # The tests of a file often share a cluster, so one worker runs them in order.
 PYTEST   := $(BIN)/pytest --quiet -n auto --maxprocesses 8 --dist loadfile --no-loadscope-reorder
@@ -51,6 +53,7 @@ check-python: $(VENV)/dev.stamp
 	$(BIN)/ruff check .
 	$(BIN)/lint-imports --no-cache
 	$(BIN)/mypy
+	$(BIN)/mypy --platform win32 --cache-dir .mypy_cache/windows --follow-imports silent start.py $(WINDOWS_CODE)
 
 check-frontend: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json
 	$(NPM) run check

@@ -45,7 +45,7 @@ REGISTRIES = {
 }
 UNREACHABLE = re.compile(
     r"Failed to (fetch|download `)|error sending request|not found in the (package registry|cache)|Network connectivity"
-    r"|from versions: none|connection broken|ConnectionPool|HTTP error"
+    r"|from versions: none|there is no version of|connection broken|ConnectionPool|HTTP error"
     r"|code (ECONN|ENOTFOUND|ENOTCACHED|EAI_|E\w*TIME|E\w+UNREACH|EINTEGRITY|E[45]\d\d|FETCH_ERROR)"
     r"|Exit handler never called"
 )
@@ -149,8 +149,8 @@ def diagnosis(output: str, tool: str) -> str:
         return f"the certificate of {registry} is not trusted: use another network, or trust your proxy's with {trust}"
     if UNREACHABLE.search(output):
         return (
-            f"{registry} cannot be reached: check your connection, set a proxy with {setting('HTTPS_PROXY', 'URL')}, "
-            f"or choose a mirror with {setting(mirror, 'URL')}"
+            f"{registry} cannot be reached or is filtered: check your connection, set a proxy with "
+            f"{setting('HTTPS_PROXY', 'URL')}, or choose a mirror with {setting(mirror, 'URL')}"
         )
     return f"{tool} failed: check the requirements in docs/reference/systems.md"
 
@@ -203,6 +203,8 @@ if __name__ == "__main__":
     if sys.argv[1:2] == ["npm"]:
         sys.exit(subprocess.call([*npm_command(), *sys.argv[2:]], cwd=FRONTEND))
     elif sys.argv[1:2] == ["pip"]:
+        if importlib.util.find_spec("pip") is None:  # start.py made this environment, but did not finish
+            install([sys.executable, "-m", "ensurepip", "--default-pip"], "pip")
         install([sys.executable, "-m", *sys.argv[1:]], "pip")
     else:
         make_schemas()

@@ -78,7 +78,7 @@ def install_orrery(pip_install: list[str]) -> None:
     say("installing the dependencies and building the page (one or two minutes, once)")
     install([*pip_install, "--no-deps", "--require-hashes", "--only-binary", ":all:", "-r", RUN_LOCK], "uv")
     install([*pip_install, "--no-deps", "--reinstall", "--build-constraint", DEV_LOCK, "--editable", "."], "uv")
-    install([*pip_install, "pip"], "uv")  # for `make` and `orrery site`
+    install([*pip_install, "--reinstall", "pip"], "uv")  # for `make` and `orrery site`
     (VENV / STAMP).write_text(stamp)
 
 

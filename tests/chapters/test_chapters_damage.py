@@ -6,9 +6,11 @@ from pathlib import Path
 
 import pytest
 from terminal_client import TerminalClient
+from waiting import until
 
 from orrery.kernel import SECOND
 from orrery.records.chapters import StepRequest
+from orrery.runner.side_replay import SideReplay
 from orrery.teaching.chapters import placeholders
 from orrery.teaching.chapters.library import built_in_chapters
 from orrery.teaching.exercises.chapter_damage import damage_of
@@ -157,6 +159,15 @@ def test_an_own_chapter_reports_only_what_going_back_would_repair(forks, monkeyp
     assert learner.step.damage.text.en.startswith("The ConfigMap `a` has been deleted. Step 2")
     learner.type("kubectl create configmap a")
     assert learner.step.damage is None
+
+
+def test_a_replay_in_another_process_finds_the_same_damage():
+    learner = Learner(*read(OWN).lesson.exercises.values())
+    learner.terminal.run("kubectl delete configmap a")
+    learner.run.kernel.run_for(SECOND)
+    work = due_work(learner.run)
+    result = until(SideReplay(learner.run.simulation, work).result)
+    assert "has been deleted" in result and result == work(learner.run)
 
 
 def test_nothing_is_blamed_on_a_typo_before_the_check_and_a_finished_task_disproves_the_damage():

@@ -46,7 +46,7 @@ def test_make_gives_a_mac_no_advice_for_debian(tmp_path):
     ("npm", "npm error code ENOTFOUND", '$env:npm_config_registry="URL"'),
     ("npm", "npm error code SELF_SIGNED_CERT_IN_CHAIN", "$env:NODE_EXTRA_CA_CERTS"),
     ("pip", "(from versions: none)", "$env:PIP_INDEX_URL"), ("uv", "Failed to download `x/cpython-3.14`", "winget"),
-    ("npm", "src/a.ts: Unexpected token", "npm failed"),
+    ("npm", "src/a.ts: Unexpected token", "npm failed"), ("uv", "there is no version of a==1", "is filtered"),
 ])
 def test_an_installers_failure_has_a_remedy_for_powershell(tool, output, remedy, build, monkeypatch):
     monkeypatch.setattr(sys, "platform", "win32")
@@ -66,6 +66,8 @@ def test_a_blocked_registry_gives_one_sentence(tmp_path):
     assert done.returncode == 1 and "Traceback" not in done.stderr
     assert done.stderr.splitlines()[-1].startswith("orrery: error: the Python package index cannot be reached")
     assert blocked["UV_DEFAULT_INDEX"] in (tmp_path / "build/install.log").read_text()
+    as_make_does = [tmp_path / ".venv/bin/python", "hatch_build.py", "pip", "--version"]
+    assert subprocess.call(as_make_does, cwd=tmp_path) == 0
 
 
 @pytest.mark.integration

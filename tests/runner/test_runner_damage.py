@@ -229,7 +229,7 @@ def test_on_macos_files_and_folders_are_synced_to_the_drive(folder: RunFolder, m
         calls.append(command)
 
     monkeypatch.setattr("orrery.system.files.fcntl", SimpleNamespace(F_FULLFSYNC=51, fcntl=fcntl))
-    monkeypatch.delattr(os, "fdatasync")
+    monkeypatch.delattr(os, "fdatasync", raising=False)
     monkeypatch.setattr(os, "fsync", lambda descriptor: calls.append("fsync"))
     journal = Journal(folder)
     journal.add(action(4))

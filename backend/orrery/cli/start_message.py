@@ -35,7 +35,7 @@ def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
         else:
             click.echo(f"Other machines can connect at {others}. Everyone who does can {rights}.", err=True)
     if options.is_class and options.worker is None:
-        remedy = "add --in-browser" if features.IS_UNIX else "use --in-browser in WSL"
+        remedy = "add --in-browser" if features.IS_UNIX else "use --in-browser in WSL with mirrored networking"
         click.echo(f"Students' clusters run on this machine. For a large class, {remedy}.", err=True)
     if options.is_class:
         click.echo("For kubectl: download your branch's kubeconfig from the top of the page.", err=True)

@@ -1,7 +1,7 @@
-"""A run's process: ``python -m orrery.runner.process KEY SERVER``. SERVER shows in a process list whose it is.
+"""A run's process: ``python -m orrery.runner.process KEY SERVER_PID``. The last argument only labels it for `ps`.
 
 It connects to the server (`orrery.system.connections`), says KEY, and gets a call "open" with the folder of a run
-(`run_folder`). It replays the run up to the instant that it had reached, and then plays it. It ends with its link.
+(`run_folder`). It replays the run up to the instant that it had reached, and plays it until the connection closes.
 After the calls "boot" and "prepare" it waits with an exercise instead, and its copies are opened. After
 "boot-to-record" it waits with the default cluster, and its copies record sections. A waiting process that cannot fork
 becomes the copy itself, and the server starts another one.

@@ -5,7 +5,6 @@ from functools import partial
 from orrery.run.documents import RunDocument, document_of
 from orrery.run.simulation import Simulation
 from orrery.runner.helper_process import HelperProcess
-from orrery.runner.live_run import LiveRun
 from orrery.teaching.exercises.exercise_run import ExerciseRun
 from orrery.teaching.exercises.side_work import DueWork
 
@@ -14,9 +13,9 @@ MOST_BYTES = 2 << 30
 
 
 class SideReplay:
-    """The counterpart of `SideFork`."""
+    """Starts side work in a helper process. It is used like a `SideFork`."""
 
-    def __init__(self, run: LiveRun, work: DueWork) -> None:
+    def __init__(self, run: Simulation, work: DueWork) -> None:
         self._otherwise = work.otherwise
         document = document_of(run.kernel, run.config).model_dump_json()
         self._helper = HelperProcess(partial(_after_replay, document, work), longest_s=LONGEST_S, most_bytes=MOST_BYTES)

@@ -81,7 +81,7 @@ def sync_folder(path: Path) -> None:
 def _sync_drive(descriptor: int) -> bool:
     """Flushes the drive's cache, which fsync does not do on macOS. Returns False if that is not available."""
     command = getattr(fcntl, "F_FULLFSYNC", None)
-    if command is None:
+    if sys.platform == "win32" or command is None:
         return False
     try:
         fcntl.fcntl(descriptor, command)

@@ -58,7 +58,7 @@ def activity_of(process: int) -> ProcessActivity | None:
 
 def own_memory(process: int) -> tuple[int, int] | None:
     """Returns a process's proportional and private bytes, which only Linux reports. Raises psutil.Error."""
-    if not psutil.LINUX:
+    if sys.platform != "linux":
         return None
     found = psutil.Process(process).memory_full_info()
     return found.pss, found.uss
@@ -79,10 +79,10 @@ def known_signals(*names: str) -> list[signal.Signals]:
 
 def reap_orphans() -> None:
     """Reaps the checkpoints of ended runs, which a container's first process inherits and would keep as zombies."""
-    def reap(*_: object) -> None:
-        with suppress(ChildProcessError):
-            while os.waitpid(-1, os.WNOHANG)[0]:
-                pass
+    if sys.platform != "win32" and os.getpid() == 1:
+        def reap(*_: object) -> None:
+            with suppress(ChildProcessError):
+                while os.waitpid(-1, os.WNOHANG)[0]:
+                    pass
 
-    if os.getpid() == 1:
         signal.signal(signal.SIGCHLD, reap)

@@ -21,7 +21,7 @@ _kernel.CreateJobObjectW.restype = _kernel.OpenProcess.restype = wintypes.HANDLE
 def add_to_job(process: int, *, with_children: bool = True) -> None:
     """Ties a process, and by default its future children, to this one. Does nothing if it has already exited."""
     handle = wintypes.HANDLE(_kernel.OpenProcess(SET_QUOTA_AND_TERMINATE, False, process))
-    if handle:
+    if handle.value:
         _kernel.AssignProcessToJobObject(_job(KILL_ON_CLOSE | (0 if with_children else CHILDREN_BREAK_AWAY)), handle)
         _kernel.CloseHandle(handle)
 
@@ -32,6 +32,6 @@ def _job(flags: int) -> wintypes.HANDLE:
     job = wintypes.HANDLE(_kernel.CreateJobObjectW(None, None))
     limits = ctypes.create_string_buffer(LIMITS_BYTES)
     struct.pack_into("I", limits, FLAGS_OFFSET, flags)
-    if not job or not _kernel.SetInformationJobObject(job, EXTENDED_LIMITS, limits, LIMITS_BYTES):
+    if not job.value or not _kernel.SetInformationJobObject(job, EXTENDED_LIMITS, limits, LIMITS_BYTES):
         raise ctypes.WinError(ctypes.get_last_error())
     return job

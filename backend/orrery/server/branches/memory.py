@@ -9,10 +9,12 @@ from pathlib import Path
 
 import psutil
 
+from orrery.run.trials.forks import has_fork
 from orrery.runner.checkpoints import SIZE
 
 BRANCH_BYTES = 300 << 20  # what a new branch may soon need
 STARTING_BYTES = 60 << 20  # what a branch that is being made takes within seconds
+INTERPRETER_BYTES = 140 << 20  # and what it takes in addition if it cannot be forked
 CHECKPOINT_BYTES = 1 << 30  # of all branches, unless --checkpoint-memory is given; less on small machines
 LEAST_RUN_BYTES = 1 << 30
 
@@ -51,7 +53,7 @@ def checkpoint_shares(total: int, presented: Sequence[str], students: Sequence[s
 def is_enough_for_a_branch(starting: int = 0) -> bool:
     """Whether another branch fits. `starting`: how many are being made, and do not have their memory yet."""
     left = min([psutil.virtual_memory().available, *(limit - used for limit, used in _of_containers())])
-    return left >= BRANCH_BYTES + starting * STARTING_BYTES
+    return left >= BRANCH_BYTES + starting * (STARTING_BYTES + (0 if has_fork() else INTERPRETER_BYTES))
 
 
 def _total_bytes() -> int:
