@@ -12,6 +12,7 @@ from playwright.sync_api import Browser
 from real_tools import tools
 from waiting import HANG_S
 
+from classroom import Member
 from orrery.server.web.routes import ROUTES, Need
 
 pytestmark = pytest.mark.integration
@@ -172,7 +173,16 @@ def test_the_presenter_picks_another_address_and_sees_advice_when_none_is_left(e
     presenter.expect(lambda: "--host 0.0.0.0" in presenter.text("invitation-closed"))
 
 
-def test_a_link_to_an_exercise_opens_it_in_a_tab_that_follows_the_presenter(enter):
-    student = enter()
+def test_a_student_who_opens_an_exercise_stays_there_while_the_lesson_moves_on(enter, classroom):
+    presenter, student, held = Member(classroom, presents=True), enter(), []
+    presenter.send("start", id="raft")
+    student.part("scene-say").wait_for()
+    student.page.route(re.compile(r"/api/exercise(\?|$)"), lambda route: held.append(route))
     student.page.evaluate("location.hash = '#/exercise/run-this-pod'")
+    student.wait("the exercise is requested", lambda: held)
+    presenter.arrive(0)
+    presenter.send("next")
+    presenter.arrive(1)
+    held[0].continue_()
     student.wait("the exercise is open", student.part("lab").count)
+    presenter.send("end")

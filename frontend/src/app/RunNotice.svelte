@@ -70,10 +70,10 @@
     </p>
   {/if}
   {#each making as branch (branch.id)}
-    <p class="aligned wrapping gap-12 pad-6-16" role="status" data-testid="branch-progress">
+    <p class="aligned gap-12 pad-6-16" role="status" data-testid="branch-progress">
       <span>{isNextAttempt(branch) ? t('exercise.starting') : t('branch.creating', { name: branchName(branch) })}</span>
-      <progress value={branch.progress} aria-label={t('branch.making', { percent: Math.floor(branch.progress * 100) })}></progress>
-      {#if branch.left_s}<span>{t('run.timeLeft', { seconds: branch.left_s })}</span>{/if}
+      {#if branch.progress > 0}<progress value={branch.progress} aria-label={t('branch.making', { percent: Math.floor(branch.progress * 100) })}></progress>
+      {:else}<progress aria-hidden="true"></progress>{/if}
     </p>
   {/each}
   {#if offered}
@@ -116,6 +116,10 @@
     box-shadow: var(--shadow);
     font-weight: 600;
     pointer-events: auto;
+  }
+
+  p:has(progress) {
+    pointer-events: none;
   }
 
   .lost {

@@ -24,7 +24,8 @@
   const COPY_AFTER_MS = 1000;
   const LOOK_MS = 2000;
   const { playback } = $derived(lessonSource);
-  const comesAlong = $derived(teaching.leads || access.follows || lessonSource.isHere);
+  // A student who opens an exercise has left the lesson, even while its cluster is still starting.
+  const comesAlong = $derived(teaching.leads || access.follows || (lessonSource.isHere && route.view !== 'exercise'));
   const fillsScreen = $derived(teaching.leads && !teaching.playsOn);
   const waits = $derived(lessonSource.step?.waits === true && lessonSource.step.state === 'playing' && !lessonSource.step.isChanged);
   const wantsTerminal = $derived(!!playback && access.actsHere && (drawer.open || route.view === 'terminal'));
