@@ -32,27 +32,6 @@ PODS = """
 }
 """
 
-# About 20 a second: without a graphics processor, drawing takes almost half of a test's CPU time.
-FEWER_FRAMES = """
-const [request, due] = [requestAnimationFrame, new Map()];
-let [count, lastMs, isAsked] = [0, 0, false];
-function draw(nowMs) {
-  [lastMs, isAsked] = [nowMs, false];
-  for (const id of [...due.keys()]) {
-    const callback = due.get(id);
-    if (due.delete(id)) try { callback(nowMs); } catch (error) { reportError(error); }
-  }
-}
-window.requestAnimationFrame = (callback) => {
-  if (!isAsked && window.allFrames) request(draw);
-  else if (!isAsked) setTimeout(() => request(draw), lastMs + 40 - performance.now());
-  isAsked = true;
-  due.set(++count, callback);
-  return count;
-};
-window.cancelAnimationFrame = (id) => void due.delete(id);
-"""
-
 VIEWS = (
     "overview", "applications", "scenes", "atlas", "pictures", "objects", "terminal", "raft", "sequence", "scheduling",
     "explain", "events", "charts", "compare", "access", "check", "stage",
@@ -132,7 +111,6 @@ class Stage:
 
     def __init__(self, page: Page, server: PageApi | None, screenshots: bool) -> None:
         connect(page, server)
-        page.add_init_script(f"{{ {FEWER_FRAMES} }}")
         self.page = page
         self.server = server
         self.time = PageTime(page, server)
@@ -227,7 +205,7 @@ class Stage:
 
     def wait(self, what: Description, reached: Callable[[], Any]) -> Any:
         """Waits until the condition is true; `what` describes it in the error message."""
-        return until(reached, lambda: self._failure(what), self.time.between_looks)
+        return self.time.wait(reached, lambda: self._failure(what))
 
     def expect(self, reached: Callable[[], Any], what: str = "the condition in the calling line") -> None:
         """Use it instead of `assert` for what the page shows: on a busy machine that may come a few frames later."""
@@ -277,7 +255,7 @@ class Stage:
         self._wait_for_page(f"the page shows the instant {now_ns}", lambda: self.now_ns() >= now_ns)
 
     def _wait_for_page(self, what: str, reached: Callable[[], Any]) -> None:
-        until(reached, lambda: self._failure(what), lambda: self.time.between_looks(with_run=False))
+        self.time.wait(reached, lambda: self._failure(what), with_run=False)
 
     def _failure(self, what: Description) -> str:
         self.page.screenshot(path=ARTIFACTS / "failed.png")

@@ -134,7 +134,7 @@ def own_address(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]
     if getattr(request, "param", "") == "site":
         yield request.getfixturevalue("site_address")
     else:
-        with closing(LiveServer(tmp_path, "--no-data", "--checkpoint-memory", "300Mi")) as server:
+        with closing(LiveServer(tmp_path, "--no-data")) as server:
             yield f"{server.address}/"
 
 

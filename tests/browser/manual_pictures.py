@@ -36,7 +36,7 @@ def wait_for_pods(page: Page, word: str, count: int) -> None:
 
 
 def save_shop(browser: Browser, state: Path) -> None:
-    with closing(LiveServer(state, "--demo", "--no-data", "--checkpoint-memory", "300Mi")) as server:
+    with closing(LiveServer(state, "--demo", "--no-data")) as server:
         phone = open_page(browser, (390, 844))
         phone.goto(f"{server.address}/?lang=ko&theme=light")
         phone.get_by_test_id("first-pod").wait_for()
@@ -119,7 +119,7 @@ def crash_frames(camera: Camera, server: LiveServer) -> Iterator[bytes]:
 def save_crash(state: Path) -> None:
     """Writes the README's animation."""
     check_ffmpeg(FORMATS[".gif"])
-    server = LiveServer(state, "--demo", "--no-data", "--checkpoint-memory", "300Mi")
+    server = LiveServer(state, "--demo", "--no-data")
     with closing(server), open_camera(browser_program()) as camera:
         encode(crash_frames(camera, server), FPS, FOLDER / "crash.gif")
 
@@ -130,7 +130,7 @@ def main() -> int:
         save_crash(Path(state))
     with tempfile.TemporaryDirectory() as state, chromium() as browser:
         save_shop(browser, Path(state))
-        server = LiveServer(Path(state), "--no-data", "--checkpoint-memory", "300Mi")
+        server = LiveServer(Path(state), "--no-data")
         try:
             save_why(browser, server)
             page = open_page(browser)

@@ -5,15 +5,37 @@ such as an animation, holds both clocks: they then move together, one tick at a 
 """
 
 import time
+from collections.abc import Callable
 from urllib.parse import parse_qs, urlsplit
 
 from live_server import PageApi
 from playwright.sync_api import Page, Request
-from waiting import LOOK_S, until
+from waiting import LOOK_S, Description, T, until
 
 TICK_MS = 100
 FRAME_MS = 300  # a page at rest draws at least one frame in this time
 START_NS = 10_000_000_000  # where a held run begins: the default cluster has booted, and its DNS is ready
+
+# About 20 a second: without a graphics processor, drawing takes almost half of a test's CPU time.
+FEWER_FRAMES = """{
+const [request, due] = [requestAnimationFrame, new Map()];
+let [count, lastMs, isAsked] = [0, 0, false];
+function draw(nowMs) {
+  [lastMs, isAsked] = [nowMs, false];
+  for (const id of [...due.keys()]) {
+    const callback = due.get(id);
+    if (due.delete(id)) try { callback(nowMs); } catch (error) { reportError(error); }
+  }
+}
+window.requestAnimationFrame = (callback) => {
+  if (!isAsked && window.allFrames) request(draw);
+  else if (!isAsked) setTimeout(() => request(draw), lastMs + 40 - performance.now());
+  isAsked = true;
+  due.set(++count, callback);
+  return count;
+};
+window.cancelAnimationFrame = (id) => void due.delete(id);
+}"""
 
 # Playwright's clock does not move the browser's own transitions.
 FINISH_TRANSITIONS = """() => {
@@ -31,6 +53,7 @@ class PageTime:
         self.seq = 0
         self._inputs = 0  # that the run had taken at the end of the last tick
         self._asked: dict[Request, int] = {}  # open requests, each with `_inputs` at its beginning
+        page.add_init_script(FEWER_FRAMES)
         page.on("request", self._on_request)
         for end in ("requestfinished", "requestfailed"):
             page.on(end, lambda request: self._asked.pop(request, None))
@@ -39,6 +62,7 @@ class PageTime:
         """Call it before the page is loaded."""
         self._page.clock.install(time=time.time() - 3600)  # it runs until the next line, which cannot go back
         self._page.clock.pause_at(time.time())
+        self._page.add_init_script(FEWER_FRAMES)  # Playwright's clock has replaced `requestAnimationFrame`
         self.is_held = True
         if self._server is not None:
             reading = self._server.move_clock(held=True)
@@ -55,11 +79,14 @@ class PageTime:
         """Moves the clock of the branch that the page shows, and returns how far that run has come."""
         return self._server.move_clock(parse_qs(urlsplit(self._page.url).query).get("branch", [""])[0], **request)
 
-    def between_looks(self, *, with_run: bool = True) -> None:
-        """Lets a little time pass. If the clocks are held and `with_run` is false, only the page's clock moves."""
-        if not self.is_held:
-            self.listen()
-            return
+    def wait(self, reached: Callable[[], T], what: Description, *, with_run: bool = True) -> T:
+        """Lets time pass until `reached` gives a true result, and returns that. `with_run` applies to held clocks."""
+        if self.is_held:
+            return until(reached, what, lambda: self._tick(with_run=with_run))
+        return until(reached, what, sleep=lambda seconds: self.listen(seconds * 1000))
+
+    def _tick(self, *, with_run: bool = True) -> None:
+        """Moves the held clocks by one tick. If `with_run` is false, only the page's clock moves."""
         until(self._has_arrived, lambda: f"these requests arrive: {[*self._asked]}", self.listen)
         if with_run and self._server is not None:
             reading = self.move_run(real_s=TICK_MS / 1000)
@@ -72,14 +99,14 @@ class PageTime:
         """At least this much time passes for the page and its run."""
         if self.is_held:
             for _ in range(0, ms, TICK_MS):
-                self.between_looks()
+                self._tick()
         else:
             self.listen(ms)
 
     def draw_frame(self) -> None:
         """Advances the page's held clock until it has drawn a frame. The run's clock does not move."""
         for _ in range(0, FRAME_MS, TICK_MS):
-            self.between_looks(with_run=False)
+            self._tick(with_run=False)
 
     def settle(self) -> None:
         """Waits until the page has loaded what it asked for, has drawn it, and has no transition left."""
@@ -87,7 +114,7 @@ class PageTime:
             until(self._has_loaded, lambda: f"these requests end: {[*self._asked]}", self.listen)
             self._page.evaluate("document.fonts.ready.then(() => {})")
             if self.is_held:
-                self.between_looks(with_run=False)
+                self._tick(with_run=False)
             else:
                 self._page.evaluate(TWO_FRAMES)
             self._page.evaluate(FINISH_TRANSITIONS)

@@ -232,7 +232,7 @@ def main() -> int:
         shutil.rmtree(each, ignore_errors=True)
         each.mkdir(parents=True)
     with tempfile.TemporaryDirectory() as state, chromium() as browser:
-        server = LiveServer(Path(state), "--no-data", "--checkpoint-memory", "300Mi")
+        server = LiveServer(Path(state), "--no-data")
         try:
             frames, errors = collect(browser, server, asked, folder)
         finally:

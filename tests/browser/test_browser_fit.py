@@ -54,7 +54,7 @@ def test_a_crashed_worker_and_its_pods_are_wholly_visible(chromium, tmp_path, wo
         "workers": [{"name": host_name(n)} for n in range(workers)],
     }
     (tmp_path / "cluster.json").write_text(json.dumps(cluster))
-    arguments = ("--config", str(tmp_path / "cluster.json"), "--no-data", "--checkpoint-memory", "300Mi")
+    arguments = ("--config", str(tmp_path / "cluster.json"), "--no-data")
     with closing(LiveServer(tmp_path, *arguments, "--pace", "real-time")) as server:
         stage = Stage(
             chromium.new_page(viewport={"width": 1280, "height": 720}, reduced_motion="reduce"), server, False

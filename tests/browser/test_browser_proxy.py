@@ -65,7 +65,7 @@ def test_a_class_works_behind_nginx(chromium: Browser, tmp_path: Path, removes_p
         made.on("response", lambda answer: answer.status < 400 or failed.append(f"{answer.status} {answer.url}"))
         return made
 
-    server = LiveServer(tmp_path, *arguments, "--checkpoint-memory", "300Mi")
+    server = LiveServer(tmp_path, *arguments)
     with closing(server), nginx(tmp_path, port, server, removes_path=removes_path):
         laptop = device(1280, 720)
         stage = Stage(laptop.new_page(), server, False)

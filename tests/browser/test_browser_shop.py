@@ -121,7 +121,7 @@ def test_a_second_try_with_two_replicas_stands_below_the_first(stage):
 
 @pytest.mark.long
 def test_with_demo_the_first_screen_has_the_shop_and_with_reduced_motion_nothing_travels(chromium, tmp_path):
-    with closing(LiveServer(tmp_path, "--demo", "--no-data", "--checkpoint-memory", "300Mi")) as server:
+    with closing(LiveServer(tmp_path, "--demo", "--no-data")) as server:
         stage = Stage(chromium.new_page(reduced_motion="reduce"), server, False)
         stage.page.goto(f"{server.address}/?lang=en")
         stage.expect(lambda: is_up(stage))

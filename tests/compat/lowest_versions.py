@@ -56,7 +56,7 @@ def use_etcd(port: int) -> None:
 def main(locked_python: str) -> None:
     etcd_port = free_port()
     etcd_ports = f"{etcd_port},{free_port()},{free_port()}"
-    options = ("--etcd-ports", etcd_ports, "--public-url", "https://class.example", "--checkpoint-memory", "300Mi")
+    options = ("--etcd-ports", etcd_ports, "--public-url", "https://class.example")
     with tempfile.TemporaryDirectory() as folder, closing(LiveServer(Path(folder), *options)) as server:
         use_page(server)
         use_kubernetes(server)

@@ -47,7 +47,7 @@ def test_the_killed_run_continues_and_its_file_opens(tmp_path):
     assert orrery(["replay", str(SAMPLES / "clicks-run.json")]) == 0
     with tarfile.open(SAMPLES / "data.tar.gz") as archive:
         archive.extractall(tmp_path)
-    with closing(LiveServer(tmp_path, "--demo", f"--data={tmp_path / 'data'}", "--checkpoint-memory=300Mi")) as server:
+    with closing(LiveServer(tmp_path, "--demo", f"--data={tmp_path / 'data'}")) as server:
         assert_clicks_took_effect(server, "main")
         _, opened = server.post("/api/open", {"text": (SAMPLES / "clicks-run.json").read_text(encoding="utf-8")})
         assert_clicks_took_effect(server, opened["id"])

@@ -143,7 +143,7 @@ def opened(server: LiveServer, branch: str) -> Get:
 
 @pytest.mark.long
 def test_a_server_continues_the_data_folder_and_opens_the_files(data: Path, tmp_path: Path) -> None:
-    server = LiveServer(tmp_path, "--data", str(data), "--checkpoint-memory", "300Mi")
+    server = LiveServer(tmp_path, "--data", str(data))
     try:
         check_main(opened(server, "main"))
         assert server.post("/api/control", {"action": "focus"})[1]["paused"]

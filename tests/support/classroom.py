@@ -9,7 +9,7 @@ from http_clients import http_client
 from live_server import LiveServer
 from waiting import until
 
-CLASS = ("--class", "--host", "127.0.0.1", "--checkpoint-memory", "300Mi")
+CLASS = ("--class", "--host", "127.0.0.1")
 
 
 def start(folder: Path, *arguments: str, earlier: LiveServer | None = None) -> LiveServer:

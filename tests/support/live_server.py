@@ -18,6 +18,7 @@ from waiting import HANG_S, until
 from orrery.bench.ports import free_port
 
 ROOT = Path(__file__).parents[2]
+SMALL_CLUSTER = f"--config={Path(__file__).with_name('small-cluster.yaml')}"  # boots and idles with less CPU time
 MOST_AT_ONCE_S = 10  # of virtual time, in one request
 
 
@@ -83,7 +84,7 @@ class LiveServer(PageApi):
         with self.log.open("wb") as log:
             self.process = subprocess.Popen(
                 [sys.executable, "-m", "orrery.cli", "serve", "--seed", "7", "--port", str(self.port), "--kube-port",
-                 str(self.kube_port), "--etcd-ports", "off", *arguments],
+                 str(self.kube_port), "--etcd-ports", "off", "--checkpoint-memory", "300Mi", *arguments],
                 env=self._environment, stdout=log, stderr=subprocess.STDOUT,
             )
         self.folder = folder

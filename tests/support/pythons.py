@@ -62,7 +62,7 @@ def _make(version: str, python: str) -> subprocess.Popen[str]:
     shutil.rmtree(folder, ignore_errors=True)
     install = (
         '"$0" -m venv "$1" && exec "$1/bin/python" -m pip install --quiet --disable-pip-version-check '
-        '--only-binary :all: --no-deps --require-hashes -r "$2"'
+        '--no-compile --only-binary :all: --no-deps --require-hashes -r "$2"'
     )
     return subprocess.Popen(
         ["sh", "-c", install, python, str(folder), str(LOCK)], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,

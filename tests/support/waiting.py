@@ -3,7 +3,7 @@
 import asyncio
 import os
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterator
 from inspect import isawaitable
 from typing import Any, TypeVar
 
@@ -11,18 +11,22 @@ T = TypeVar("T")
 
 HANG_S = int(os.environ.get("ORRERY_HANG_S", 300))
 LOOK_S = 0.02
+LONGEST_PAUSE_S = 0.4
 KUBECTL_TIMEOUT = f"--timeout={HANG_S}s"
 
 Description = str | Callable[[], str]
 
 
-def until(reached: Callable[[], T], what: Description = "", between: Callable[[], object] | None = None) -> T:
-    """The first result of `reached` that is true. `between` is called between two looks, instead of sleeping."""
-    end_s = time.monotonic() + HANG_S
+def until(
+    reached: Callable[[], T], what: Description = "", between: Callable[[], object] | None = None,
+    *, sleep: Callable[[float], object] = time.sleep,
+) -> T:
+    """The first result of `reached` that is true. `between` is called between two looks, instead of `sleep`."""
+    end_s, pauses = time.monotonic() + HANG_S, _pauses()
     while not (found := reached()):
         _fail_after(end_s, what)
         if between is None:
-            time.sleep(LOOK_S)
+            sleep(next(pauses))
         else:
             between()
     return found
@@ -53,6 +57,14 @@ async def skip_time(seconds: float) -> None:
     due = loop.create_future()
     loop.call_later(0, due.set_result, None)  # after all earlier timers
     await due
+
+
+def _pauses() -> Iterator[float]:
+    """Yields the pauses between looks. They grow, because looking takes CPU time from the work that is awaited."""
+    pause_s = LOOK_S
+    while True:
+        yield pause_s
+        pause_s = min(pause_s * 1.2, LONGEST_PAUSE_S)
 
 
 def _fail_after(end_s: float, what: Description) -> None:

@@ -11,6 +11,7 @@ import psutil
 import pytest
 import yaml
 from http_clients import http_client
+from live_server import SMALL_CLUSTER
 from waiting import HANG_S, until
 
 import classroom
@@ -28,6 +29,10 @@ PODS = "/api/v1/namespaces/default/pods"
 
 def save_as_powershell_does(path, text):
     path.write_text(text, encoding="utf-16", newline="\r\n")
+
+
+def start_class(folder, *arguments):
+    return classroom.start(folder, SMALL_CLUSTER, "--lesson", LESSON, *arguments)
 
 
 def post(member, path, **body):
@@ -99,27 +104,27 @@ def test_a_class_is_taught_killed_resumed_and_graded(tmp_path, monkeypatch):
     folder, etcd_port = tmp_path / FOLDER, free_port()
     folder.mkdir()
     monkeypatch.chdir(folder)
-    monkeypatch.setattr("waiting.LOOK_S", 0.4)  # under Wine, frequent requests would take a whole core
     monkeypatch.setenv("XDG_CACHE_HOME", str(folder / "cache"))
     save_as_powershell_does(folder / LESSON, Path(__file__).with_name("week.yaml").read_text("utf-8"))
-    etcd_ports = f"--etcd-ports={etcd_port},{free_port()},{free_port()}"
-    with closing(classroom.start(folder, "--lesson", LESSON, etcd_ports)) as server:
+    with closing(start_class(folder, f"--etcd-ports={etcd_port}")) as server:
         presenter, student = Member(server, presents=True), Member(server)
         script = student.http.get("/").text.partition('type="module"')[2].partition('src="')[2].partition('"')[0]
         assert student.http.get(script).headers["content-type"].startswith("text/javascript")
         create_pod_with_real_clients(presenter, etcd_port)
+        post(presenter, "control", action="pause")  # under Wine, even an idle run takes much of a core
         branch_and_delete(presenter, folder / "data/orrery/runs")
         assert "open on another" in server.cli("runs", "delete", run_of(presenter, "main")).stderr
         save_as_powershell_does(folder / HAND_IN, solve_and_hand_in(student))
         presenter.send("start", id=presenter.http.get("/api/lessons").json()["lessons"][0]["id"])
         assert presenter.arrive(0)["question"]["phase"] == "voting" and student.vote(1).is_success
+        post(presenter, "control", action="play")
         post(presenter, "fault", fault="crash-host", host="worker-2")
         family = family_of(server.process.pid)
         server.process.kill()
         assert len(family) > 3
         until(lambda: not any(map(is_alive, family)), "no process outlives the server")
 
-    with closing(classroom.start(folder, "--lesson", LESSON)) as server:
+    with closing(start_class(folder)) as server:
         assert_class_is_resumed(server)
         server.process.kill()
     graded = server.cli("grade", HAND_IN, "--lesson", LESSON)

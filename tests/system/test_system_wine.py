@@ -8,9 +8,8 @@ from contextlib import closing
 
 import pytest
 from live_server import ROOT
-from test_system_class import FOLDER, HAND_IN, LESSON, assert_class_is_resumed, grades_in
+from test_system_class import FOLDER, HAND_IN, LESSON, assert_class_is_resumed, grades_in, start_class
 
-import classroom
 from orrery.run.release import release
 
 pytestmark = [pytest.mark.integration, pytest.mark.needs("micromamba", "wine", "x86_64-w64-mingw32-ld")]
@@ -51,7 +50,7 @@ def test_a_class_works_under_wine_and_continues_on_linux(tmp_path, monkeypatch):
         output_of(WINE / "stop")
     (folder,) = (tmp_path / "stored").glob(f"*0/{FOLDER}")
     monkeypatch.chdir(folder)
-    with closing(classroom.start(folder, "--lesson", LESSON)) as server:
+    with closing(start_class(folder)) as server:
         assert_class_is_resumed(server)
     assert server.cli("grade", HAND_IN, "--lesson", LESSON, "--csv", "linux.csv").returncode == 0
     assert grades_in(folder / "linux.csv") == [("학생 1", "3")]

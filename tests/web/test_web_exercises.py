@@ -12,7 +12,7 @@ import httpx
 import pytest
 import yaml
 from http_clients import http_client
-from live_server import LiveServer
+from live_server import SMALL_CLUSTER, LiveServer
 from waiting import until
 from websockets.sync.client import connect
 
@@ -123,7 +123,7 @@ def start(folder: Path, earlier: LiveServer | None = None) -> LiveServer:
     for name, text in files.items():
         (folder / f"{name}.yaml").write_text(text)
     lessons = ("--lesson", str(folder / "lesson.yaml"), "--lesson", str(folder / "exam.yaml"))
-    return classroom.start(folder, *lessons, earlier=earlier)
+    return classroom.start(folder, SMALL_CLUSTER, *lessons, earlier=earlier)
 
 
 @pytest.fixture(scope="module")
@@ -141,7 +141,7 @@ def test_menus_undo_a_students_own_changes_but_not_the_preparation(tmp_path):
     prepared = "kubectl expose deploy web --port=80 --name=$s; done; kubectl delete svc gone; kubectl set selector"
     text = EXERCISE.replace("echo SECRET-CAUSE", f"for s in web gone; do {prepared} svc web app=wrong")
     (tmp_path / "own.yaml").write_text(text)
-    with contextlib.closing(classroom.start(tmp_path, "--lesson", str(tmp_path / "own.yaml"))) as server:
+    with contextlib.closing(classroom.start(tmp_path, SMALL_CLUSTER, f"--lesson={tmp_path}/own.yaml")) as server:
         student, web = Student(server), "object/services/default/web"
         student.ask("open").raise_for_status()
         assert "restore-selector" not in offers("web") and offers("gone") == {}
@@ -345,7 +345,7 @@ def test_a_lesson_tells_its_exercise(server: LiveServer) -> None:
 @pytest.mark.long
 def test_without_a_class_real_clients_follow_the_attempt(tmp_path: Path) -> None:
     (tmp_path / "exercise.yaml").write_text(EXERCISE)
-    server = LiveServer(tmp_path, "--checkpoint-memory", "300Mi", "--lesson", str(tmp_path / "exercise.yaml"))
+    server = LiveServer(tmp_path, "--lesson", str(tmp_path / "exercise.yaml"))
     try:
         student = Student(server)
         kubeconfig = student.get("kubeconfig").text

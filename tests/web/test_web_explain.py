@@ -40,7 +40,6 @@ def explained(server: LiveServer, objects: str, config: str = "", **more: Any) -
     return answer
 
 
-@pytest.mark.integration
 def test_every_pending_pod_is_decided_with_all_the_data_that_the_page_needs(server: LiveServer) -> None:
     answer = explained(server, CLUSTER)
     large, web = answer["pods"]
@@ -102,7 +101,6 @@ def test_unreadable_input_is_rejected_in_one_sentence_with_its_position(
     assert message in answer["error"]["message"]
 
 
-@pytest.mark.integration
 def test_with_many_nodes_only_the_most_relevant_are_listed(server: LiveServer) -> None:
     nodes = "".join(
         f"- {{kind: Node, metadata: {{name: n{i}}}, status: {{allocatable: {{cpu: '{1 + i // 600}', pods: 9}}}}}}\n"
@@ -120,7 +118,6 @@ def test_with_many_nodes_only_the_most_relevant_are_listed(server: LiveServer) -
     }]
 
 
-@pytest.mark.integration
 def test_with_too_many_pods_only_the_first_are_decided_and_a_warning_says_so(server: LiveServer) -> None:
     pods = "".join(f"---\nkind: Pod\nmetadata: {{name: p{i}}}\n" for i in range(510))
     answer = explained(server, f"kind: Node\nmetadata: {{name: a}}\n{pods}")
@@ -129,7 +126,6 @@ def test_with_too_many_pods_only_the_first_are_decided_and_a_warning_says_so(ser
     assert any(each.startswith(told) for each in answer["warnings"])
 
 
-@pytest.mark.integration
 def test_an_ignored_extender_gives_a_warning(server: LiveServer) -> None:
     extender = f"{CONFIG}extenders: [{{urlPrefix: 'http://10.0.0.9:80', filterVerb: filter}}]\n"
     answer = explained(server, CLUSTER, extender)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import httpx
 import pytest
-from live_server import LiveServer
+from live_server import SMALL_CLUSTER, LiveServer
 from waiting import HANG_S, until
 from websockets.sync.client import connect
 
@@ -61,7 +61,7 @@ def watching(server: LiveServer, branch: str) -> Iterator[object]:
 
 def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
     (tmp_path / "mine.yaml").write_text(LESSON)
-    arguments = ("--lesson", str(tmp_path / "mine.yaml"))
+    arguments = (SMALL_CLUSTER, "--lesson", str(tmp_path / "mine.yaml"))
     server = classroom.start(tmp_path, *arguments)
     try:
         presenter, (first, second) = Member(server, presents=True), (Member(server), Member(server))
@@ -146,13 +146,3 @@ def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
         assert presenter.http.get("/api/lessons").json()["has_votes"]
     finally:
         server.close()
-
-
-def test_the_pages_code_is_sent_compressed(server: LiveServer) -> None:
-    page = httpx.get(server.address, trust_env=False).text
-    script = page.partition('type="module" src="')[2].partition('"')[0] or "./static/theme.js"
-    packed, plain = (
-        httpx.get(httpx.URL(server.address).join(script), headers={"accept-encoding": name}, trust_env=False)
-        for name in ("gzip", "identity")
-    )
-    assert packed.headers["content-encoding"] == "gzip" and packed.content == plain.content

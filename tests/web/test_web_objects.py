@@ -37,7 +37,6 @@ def shop(server: LiveServer) -> int:
     return begun_ns
 
 
-@pytest.mark.integration
 def test_objects_are_listed_by_kind_namespace_label_and_time(server: LiveServer, shop: int) -> None:
     everything = _ask(server, "/api/objects")
     assert {kind["kind"] for kind in everything["kinds"]} >= {"Pod", "Deployment", "Lease", "Event", "EndpointSlice"}
@@ -111,7 +110,6 @@ def test_all_events_can_be_read_page_by_page(server: LiveServer, shop: int) -> N
     assert [layer["name"] for layer in told["layers"]][:3] == ["link", "connection", "call"]
 
 
-@pytest.mark.integration
 def test_everything_that_scheduling_depends_on_can_be_exported_as_one_manifest(server: LiveServer, shop: int) -> None:
     documents = list(yaml.safe_load_all(_ask(server, "/api/manifest")["text"]))
     kinds = [document["kind"] for document in documents]

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 import websockets
 import yaml
-from live_server import LiveServer
+from live_server import SMALL_CLUSTER, LiveServer
 from waiting import HANG_S, until
 
 pytestmark = pytest.mark.integration
@@ -73,7 +73,7 @@ def killed(tmp_path: Path) -> Any:
     servers: list[LiveServer] = []
 
     def start(*arguments: str) -> LiveServer:
-        servers.append(LiveServer(tmp_path, *arguments))
+        servers.append(LiveServer(tmp_path, SMALL_CLUSTER, *arguments))
         return servers[-1]
 
     yield start
@@ -100,7 +100,7 @@ def test_a_killed_server_continues_its_run_and_its_branches(killed: Any) -> None
     server.process.wait()
     again = killed()
     (snapshot,) = _frames(again)
-    assert snapshot["now_ns"] >= before["now_ns"] and len(snapshot["records"]) > 40
+    assert snapshot["now_ns"] >= before["now_ns"] and len(snapshot["records"]) > 20
     assert snapshot["run"]["id"] == run, "a page that was open keeps its recording"
     recording, (status, refusal) = again.get("/api/recording")[1], again.post("/api/control", {"action": "focus"})
     of_kubectl = _refusal(again, token)

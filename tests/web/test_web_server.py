@@ -10,6 +10,7 @@ import urllib.request
 from contextlib import AsyncExitStack
 from typing import Any
 
+import httpx
 import pytest
 import websockets
 from live_server import LiveServer
@@ -408,3 +409,13 @@ def test_one_page_has_the_metrics_of_all_components(server: LiveServer) -> None:
     assert len(series) == len({*series}), "Prometheus refuses a family or a series that comes twice"
     assert 'etcd_server_has_leader{instance="cp-1",job="etcd"} 1' in lines
     assert any(line.startswith("coredns_panics_total{") and 'job="coredns",pod="coredns-' in line for line in lines)
+
+
+def test_the_pages_code_is_sent_compressed(server: LiveServer) -> None:
+    page = httpx.get(server.address, trust_env=False).text
+    script = page.partition('type="module" src="')[2].partition('"')[0] or "./static/theme.js"
+    packed, plain = (
+        httpx.get(httpx.URL(server.address).join(script), headers={"accept-encoding": name}, trust_env=False)
+        for name in ("gzip", "identity")
+    )
+    assert packed.headers["content-encoding"] == "gzip" and packed.content == plain.content

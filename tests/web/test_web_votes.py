@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from class_in_process import ClassInProcess
 from full_disk import full_disk
+from live_server import SMALL_CLUSTER
 from waiting import until
 from websockets.sync.client import connect
 
@@ -33,7 +34,7 @@ def room(tmp_path: Path) -> ClassInProcess:
 
 def test_a_class_votes_and_its_data_folder_has_the_votes(tmp_path):
     (tmp_path / "week.yaml").write_text(LESSON)
-    server = classroom.start(tmp_path, "--lesson", str(tmp_path / "week.yaml"))
+    server = classroom.start(tmp_path, SMALL_CLUSTER, "--lesson", str(tmp_path / "week.yaml"))
     try:
         presenter, first, second = Member(server, presents=True), Member(server), Member(server)
         presenter.send("start", id=presenter.http.get("/api/lessons").json()["lessons"][0]["id"])

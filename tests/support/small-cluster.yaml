@@ -1,0 +1,4 @@
+apiVersion: orrery.dev/v1
+kind: Cluster
+controlPlanes: 1
+workers: 2
