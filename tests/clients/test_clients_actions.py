@@ -24,7 +24,7 @@ def test_the_lines_of_a_story_work(server: LiveServer, story: str) -> None:
         )
 
     server.begin_again()
-    server.real_time(20)
+    server.real_time(5)
     assert server.post("/api/shop", {})[0] == 200
     assert bash(f"kubectl -n shop wait deploy --all --for=condition=Available --timeout={HANG_S}s").returncode == 0
     for case in STORIES[story]:
@@ -37,6 +37,9 @@ def test_the_lines_of_a_story_work(server: LiveServer, story: str) -> None:
         done = bash(line)
         assert done.returncode == 0, (line, done.stdout)
         if case.look:
-            until(lambda case=case: re.search(case.expected, bash(f"kubectl {case.look}").stdout), line)
+            until(
+                lambda case=case: re.search(case.expected, bash(f"kubectl {case.look}").stdout), line,
+                lambda: server.advance(2),
+            )
         elif case.action != "request":  # if curl ends while kubectl attaches, only its exit code is certain
             assert re.search(case.expected, done.stdout), (line, done.stdout)

@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from watched_cluster import WatchedCluster
+from watched_cluster import watched
 
 from orrery.run.projections.named_services import addresses_in
 
@@ -33,7 +33,7 @@ def client(url, script=ASKS, **pod):
 
 
 def started(*servers, asking):
-    cluster = WatchedCluster()
+    cluster = watched()
     for documents in (servers, [asking]):
         cluster.apply("\n---\n".join(map(json.dumps, documents)))
     cluster.wait(10)

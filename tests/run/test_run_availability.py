@@ -1,7 +1,7 @@
 """Whether Services are up, what they need, and the stories of their outages."""
 
 import pytest
-from watched_cluster import WatchedCluster
+from watched_cluster import watched
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
@@ -40,7 +40,7 @@ def test_a_service_is_named_only_as_an_address(text, service):
 
 @pytest.mark.integration
 def test_a_crash_takes_the_shop_down_without_any_traffic():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     assert cluster.states() == ALL_UP and cluster.closing_line() == ""
     node = cluster.node_of("cart")
     cluster.fault("crash-host", 1, host=node)
@@ -60,7 +60,7 @@ def test_a_crash_takes_the_shop_down_without_any_traffic():
 
 @pytest.mark.integration
 def test_visitors_fail_while_the_cart_is_gone_and_are_counted():
-    cluster = WatchedCluster(shop=True, visitors=True)
+    cluster = watched(shop=True, visitors=True)
     ask = "kubectl -n shop run probe --image=curlimages/curl --rm -qi --restart=Never -- curl -s http://frontend"
     assert "in the Pod frontend-" in cluster.run(ask)
     cluster.run("kubectl -n shop scale deployment cart --replicas=0; sleep 20")
@@ -76,7 +76,7 @@ def test_visitors_fail_while_the_cart_is_gone_and_are_counted():
 
 @pytest.mark.integration
 def test_the_visitors_do_not_crowd_out_other_events():
-    cluster = WatchedCluster(shop=True, visitors=True)
+    cluster = watched(shop=True, visitors=True)
     counts = cluster.simulation.history.counts
     before = counts["MessageSent"] + counts["ProcessStarted"] + counts["ServiceRouted"]
     cluster.wait(20)
@@ -86,7 +86,7 @@ def test_the_visitors_do_not_crowd_out_other_events():
 
 @pytest.mark.integration
 def test_a_drain_of_the_only_pod_is_an_outage_that_its_service_tells():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(f"{LONE}; sleep 10; {' '.join(SLOW_START.splitlines())}; sleep 40", limit_s=60)
     assert cluster.downtimes("lone") == []
     node = cluster.node_of("lone")
@@ -101,7 +101,7 @@ def test_a_drain_of_the_only_pod_is_an_outage_that_its_service_tells():
 
 @pytest.mark.integration
 def test_dead_endpoints_are_listed_until_their_node_is_not_ready():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(f"{LONE}; kubectl scale deployment lone --replicas=3; sleep 10")
     earlier = len(cluster.downtimes("lone"))  # without a probe, nginx gets requests before it listens
     hosts = [*cluster.simulation.kernel.hosts]
@@ -113,7 +113,7 @@ def test_dead_endpoints_are_listed_until_their_node_is_not_ready():
 
 @pytest.mark.integration
 def test_a_dead_kubelet_harms_a_service_only_when_its_node_is_not_ready():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(f"{LONE}; sleep 10")
     cluster.fault("crash-process", 20, component=f"{cluster.node_of('lone')}/kubelet")
     assert cluster.states() == {"lone": "up"}
@@ -123,7 +123,7 @@ def test_a_dead_kubelet_harms_a_service_only_when_its_node_is_not_ready():
 
 @pytest.mark.integration
 def test_a_wrong_target_port_is_down():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(f"{LONE}; sleep 10")
     cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": 81}]}}'; sleep 1""")
     assert cluster.closing_line() == "lone is down: no lone Pod listens on port 81."
@@ -134,7 +134,7 @@ def test_a_wrong_target_port_is_down():
 
 @pytest.mark.integration
 def test_needs_follow_config_maps_and_may_form_a_circle():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(
         "kubectl create configmap peers --from-literal=PEER_URL=http://b; for name in a b; do "
         "kubectl create deployment $name --image=nginx:1.27; kubectl expose deployment $name --port=80; done; "
@@ -153,7 +153,7 @@ def test_needs_follow_config_maps_and_may_form_a_circle():
 
 @pytest.mark.integration
 def test_each_role_has_standing_watches_until_its_api_server_ends():
-    cluster = WatchedCluster()
+    cluster = watched()
     roles = {each.role for each in cluster.records("watches")}
     assert roles >= {"kube-scheduler", "kube-controller-manager", "worker-1/kubelet", "worker-3/kubelet"}
     cluster.fault("crash-process", 1, component="cp-1/kube-apiserver")
@@ -162,7 +162,7 @@ def test_each_role_has_standing_watches_until_its_api_server_ends():
 
 @pytest.mark.integration
 def test_requests_that_fail_for_no_known_reason_are_reported_as_observed():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.apply("""{apiVersion: orrery.dev/v1, kind: Image, metadata: {name: example.com/buggy},
         spec: {ports: [80], paths: {/: 503}}}""")
     cluster.run("kubectl create deployment buggy --image=example.com/buggy; kubectl expose deploy buggy --port=80")
@@ -177,7 +177,7 @@ def test_requests_that_fail_for_no_known_reason_are_reported_as_observed():
 
 @pytest.mark.integration
 def test_a_policy_is_an_outage_only_for_a_client_and_a_named_need_is_called_assumed():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(f"{LONE}; kubectl run other --image=busybox:1.36 -- sleep 3600; sleep 10")
     cluster.apply("""{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny},
         spec: {podSelector: {matchLabels: {app: lone}}, policyTypes: [Ingress]}}""")
@@ -193,7 +193,7 @@ def test_a_policy_is_an_outage_only_for_a_client_and_a_named_need_is_called_assu
 
 @pytest.mark.integration
 def test_a_server_that_is_ready_before_it_listens_is_down_until_it_does():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.apply("""{apiVersion: orrery.dev/v1, kind: Image, metadata: {name: example.com/slow},
         spec: {ports: [80], startup: 20s}}""")
     cluster.run(f"{LONE}; sleep 10; kubectl set image deployment/lone nginx=example.com/slow; sleep 30", limit_s=60)
@@ -212,14 +212,14 @@ def test_a_request_that_is_refused_before_kube_proxy_has_its_rules_belongs_to_th
 
 @pytest.mark.integration
 def test_a_service_with_ready_pods_at_another_port_is_down_from_the_beginning():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(f"{LONE} --target-port=8080; sleep 10")
     assert cluster.closing_line() == "lone is down: no lone Pod listens on port 8080."
 
 
 @pytest.mark.integration
 def test_a_new_service_that_waits_for_another_new_one_is_only_starting():
-    cluster = WatchedCluster()
+    cluster = watched()
     slow_b = SLOW_START.replace("lone", "b")
     cluster.run(
         f"kubectl create deployment b --image=nginx:1.27 --replicas=0; {slow_b}; kubectl scale deploy b --replicas=1; "

@@ -6,6 +6,7 @@ import shlex
 import pytest
 import yaml
 from action_cases import CART, FRONT, STORIES, TO_CART, WEB, address_in
+from apart import booted
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from kube import container, service, thing, workload
@@ -73,7 +74,7 @@ def test_every_action_has_a_test():
 @pytest.mark.integration
 @pytest.mark.parametrize("story", STORIES)
 def test_an_action_runs_the_line_that_it_shows_and_has_its_effect(story):
-    shop = Shop()
+    shop = booted(Shop)
     for case in STORIES[story]:
         assert not case.look or not shop.shows(case.look, case.expected), f"{case} holds before the action"
         shown = shop.offers(case.of)[case.action].line
@@ -100,7 +101,7 @@ def test_an_interactive_line_works_in_a_terminal(shop, action):
 
 
 def test_workers_come_and_go_and_a_stuck_pod_can_be_forced_out_and_all_of_it_replays():
-    shop = Shop()
+    shop = booted(Shop)
     shop.click("add-worker", "cluster")
     shop.expect("get node worker-5", " Ready")
     pod, node = address_in(shop, "pod:cart"), shop.shows("-n shop get pods -l app=cart -o wide", r"worker-\d")[0]
@@ -130,7 +131,7 @@ def test_every_object_has_a_menu_and_asking_changes_nothing(shop):
 
 
 def test_a_request_shows_its_path_up_to_where_it_was_dropped():
-    shop = Shop()
+    shop = booted(Shop)
     path = shop.click("request", FRONT).path
     assert [(hop.service, hop.is_dns, hop.is_ok) for hop in path] == [
         ("frontend", True, True), ("frontend", False, True), ("api", False, True), ("cart", False, True),

@@ -1,6 +1,7 @@
 """Faults of containers and zones, and shutdowns: what Kubernetes does about them, and what the page is told."""
 
 import pytest
+from apart import booted
 from terminal_client import Simulation
 from watched_cluster import CLUSTER, WatchedCluster
 
@@ -66,7 +67,7 @@ def system_pods(cluster, prefix):
 
 
 def test_a_crashed_container_restarts_at_once_and_then_with_back_off():
-    cluster = web()
+    cluster = booted(web)
     cluster.fault("crash-container", 4, pod=WEB)
     assert (container(cluster)["restartCount"], faults(cluster)) == (1, [])
     assert container(cluster)["lastState"]["terminated"]["exitCode"] == 1
@@ -83,7 +84,7 @@ def test_a_crashed_container_restarts_at_once_and_then_with_back_off():
 
 @pytest.mark.parametrize(("repair", "arguments"), [("heal-crash-loop", {"pod": WEB}), ("heal-all", {})])
 def test_a_crash_loop_lasts_until_it_is_repaired(repair, arguments):
-    cluster = web()
+    cluster = booted(web)
     cluster.fault("crash-loop", 20, pod=WEB)
     assert container(cluster)["restartCount"] == 2 and faults(cluster) == ["crash-loop/default/web/main"]
     assert "web is down: a container in web keeps crashing." in problems(cluster)
@@ -96,7 +97,7 @@ def test_a_crash_loop_lasts_until_it_is_repaired(repair, arguments):
 
 @pytest.mark.parametrize("fault", ["crash-loop", "hang-container", "leak-memory"])
 def test_a_fault_ends_with_its_pod_or_its_machine(fault):
-    cluster = web()
+    cluster = booted(web)
     cluster.fault(fault, 1, pod=WEB)
     cluster.fault(fault, 1, pod="default/client", container="first")
     cluster.run("kubectl delete pod web")
@@ -134,7 +135,7 @@ def test_an_http_liveness_probe_ends_a_hang(image):
 
 
 def test_a_script_in_the_default_container_stops_while_it_hangs():
-    cluster = web()
+    cluster = booted(web)
     cluster.fault("hang-container", 1, pod="default/client")
     before = cluster.run("kubectl logs client").count("tick")
     assert cluster.run("sleep 5; kubectl logs client").count("tick") == before
@@ -143,7 +144,7 @@ def test_a_script_in_the_default_container_stops_while_it_hangs():
 
 
 def test_programs_that_are_processes_hang_as_one_fault_each():
-    cluster = web()
+    cluster = booted(web)
     for pod in (servers := system_pods(cluster, "coredns")):
         cluster.fault("hang-container", 1, pod=pod)
     assert not answers(cluster) and "a container in CoreDNS is hung" in problems(cluster)
@@ -169,14 +170,14 @@ def test_a_leak_ends_in_an_oom_kill_at_the_limit_and_a_repair_frees_the_memory()
 
 
 def test_a_leak_without_a_limit_ends_in_an_eviction():
-    cluster = web()
+    cluster = booted(web)
     cluster.fault("leak-memory", 100, pod=WEB)
     assert status(cluster)["reason"] == "Evicted" and faults(cluster) == []
     assert "because of a leak" in cluster.closing_line()
 
 
 def test_a_wrong_target_is_refused_in_a_sentence():
-    cluster = web()
+    cluster = booted(web)
     for fault, arguments, sentence in (
         ("crash-container", {"pod": "web"}, "as namespace/name"),
         ("crash-container", {"pod": ""}, "there is no Pod"),
@@ -211,7 +212,7 @@ def test_a_repair_during_a_shutdown_reboots_the_machine():
 
 @pytest.mark.parametrize(("fault", "cause"), [("crash-zone", "has lost power"), ("isolate-zone", "is cut off")])
 def test_the_loss_of_a_zone_is_one_fault_and_one_problem(fault, cause):
-    cluster = web()
+    cluster = booted(web)
     cluster.fault(fault, 60, zone="zone-a")
     assert faults(cluster) == [f"{fault}/zone-a"] and not answers(cluster)
     assert [node.name for node in cluster.records("node") if node.ready != "True"] == ["worker-1", "worker-2"]
@@ -244,7 +245,7 @@ def test_a_worker_that_is_added_belongs_to_its_zone():
 
 
 def test_the_faults_replay_with_the_same_digest():
-    cluster = web()
+    cluster = booted(web)
     for fault in ("leak-memory", "hang-container", "crash-loop"):
         cluster.fault(fault, 2, pod=WEB)
     cluster.fault("isolate-zone", 2, zone="zone-b")
@@ -256,7 +257,7 @@ def test_the_faults_replay_with_the_same_digest():
 
 
 def test_after_a_shutdown_no_ended_pod_waits_for_its_eviction_and_no_taint_is_told_as_removed():
-    cluster = web()
+    cluster = booted(web)
     cluster.fault("shutdown-host", 120, host="worker-1")
     assert "unreachable:NoExecute" in cluster.run("kubectl describe node worker-1")
     assert cluster.records("wait") == []
@@ -266,7 +267,7 @@ def test_after_a_shutdown_no_ended_pod_waits_for_its_eviction_and_no_taint_is_to
 
 
 def test_a_repaired_hang_is_not_blamed_for_a_wrong_port():
-    cluster = web()
+    cluster = booted(web)
     cluster.run("kubectl patch service web -p 'spec: {ports: [{port: 80, targetPort: 81}]}'; sleep 3")
     cluster.fault("hang-container", 3, pod=WEB)
     cluster.fault("heal-hang-container", 3, pod=WEB)

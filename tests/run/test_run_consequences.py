@@ -1,7 +1,7 @@
 """The closing line of a crash."""
 
 import pytest
-from watched_cluster import WatchedCluster
+from watched_cluster import watched
 
 pytestmark = pytest.mark.integration
 
@@ -25,7 +25,7 @@ WEB = "kubectl create deployment web --image=nginx:1.27 --replicas=3; kubectl ex
 
 
 def test_the_shop_is_down_because_of_its_cart_and_nothing_moves_back():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     node = cluster.node_of("cart")
     cluster.fault("crash-host", 1, host=node)
     assert cluster.closing_line() == f"The shop application is down: {node} is off, and the only cart Pod runs there."
@@ -48,7 +48,7 @@ def test_the_shop_is_down_because_of_its_cart_and_nothing_moves_back():
 
 
 def test_a_crash_without_pods_harms_nobody():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.fault("crash-host", 1, host="worker-2")
     assert cluster.closing_line().startswith("No Service went down: worker-2 was only running node-specific Pods")
     cluster.fault("restart-host", 30, host="worker-2")
@@ -56,7 +56,7 @@ def test_a_crash_without_pods_harms_nobody():
 
 
 def test_the_line_of_an_incident_that_is_over_goes_with_the_next_fault():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(WEB)
     cluster.fault("crash-host", 1, host="worker-2")
     cluster.fault("crash-process", 1, component="worker-1/kube-proxy")
@@ -68,7 +68,7 @@ def test_the_line_of_an_incident_that_is_over_goes_with_the_next_fault():
 
 
 def test_with_replicas_only_some_requests_fail():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(WEB)
     cluster.fault("crash-host", 1, host="worker-2")
     assert cluster.closing_line() == (
@@ -82,7 +82,7 @@ def test_with_replicas_only_some_requests_fail():
 
 
 def test_a_stateful_set_does_not_heal_by_itself():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.apply(DATABASE)
     node = cluster.node_of("db")
     cluster.fault("crash-host", 380, host=node)
@@ -95,14 +95,14 @@ def test_a_stateful_set_does_not_heal_by_itself():
 
 
 def test_nothing_replaces_a_pod_without_a_controller_also_after_its_eviction():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run("kubectl run solo --image=nginx:1.27; sleep 10")
     cluster.fault("crash-host", 380, host=cluster.node_of("solo"))
     assert cluster.closing_line().endswith("evicted after 6 minutes. Nothing replaces solo: it has no controller.")
 
 
 def test_pods_that_share_a_node_could_be_spread_if_another_node_takes_them():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(f"kubectl cordon worker-2 worker-3; {WEB}")
     cluster.fault("crash-host", 380, host="worker-1")
     assert cluster.closing_line() == (
@@ -116,7 +116,7 @@ def test_pods_that_share_a_node_could_be_spread_if_another_node_takes_them():
 
 
 def test_a_crash_is_told_apart_from_an_older_outage_and_a_deleted_application_has_no_line():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     cluster.run(f"{WEB}; kubectl scale deployment web --replicas=0; sleep 5")
     assert cluster.closing_line() == "web is down: web is scaled to 0."
     crashed_ns = cluster.simulation.kernel.now_ns
@@ -131,7 +131,7 @@ def test_a_crash_is_told_apart_from_an_older_outage_and_a_deleted_application_ha
 
 
 def test_more_replicas_are_not_offered_to_pods_that_may_run_on_one_node_only():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.apply(
         DATABASE.replace("spec: {containers", "spec: {nodeSelector: {kubernetes.io/hostname: worker-3}, containers")
     )
@@ -146,7 +146,7 @@ def test_more_replicas_are_not_offered_to_pods_that_may_run_on_one_node_only():
 
 
 def test_a_node_that_is_back_just_before_the_eviction_is_not_promised_its_pods():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run(WEB)
     cluster.fault("crash-host", 100, host="worker-2")
     (due_ns,) = {each.due_ns for each in cluster.records("wait") if each.kind == "eviction"}
@@ -158,7 +158,7 @@ def test_a_node_that_is_back_just_before_the_eviction_is_not_promised_its_pods()
 
 
 def test_more_replicas_are_not_offered_to_a_service_that_was_failing_already():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     cluster.run("kubectl -n shop scale deployment api --replicas=1; kubectl -n shop scale deployment cart --replicas=0")
     cluster.wait(10)
     cluster.run("kubectl -n shop delete service frontend")
@@ -172,7 +172,7 @@ def test_more_replicas_are_not_offered_to_a_service_that_was_failing_already():
     ("hang-process", "kube-controller-manager", "kube-controller-manager hung on cp-1"),
 ])
 def test_what_has_held_up_the_new_pod_is_a_cause_too(fault, name, words):
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     cluster.fault(fault, 1, component=f"cp-1/{name}")
     cluster.run("kubectl -n shop delete pods -l app=cart --wait=false; sleep 5")
     cluster.fault("heal-all", 45)
@@ -180,7 +180,7 @@ def test_what_has_held_up_the_new_pod_is_a_cause_too(fault, name, words):
 
 
 def test_a_stuck_rollout_is_not_blamed_but_a_quota_is():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     old = next(pod.name for pod in cluster.records("pod") if pod.name.startswith("cart"))
     cluster.run("kubectl -n shop set image deployment/cart '*=nginx:9.99'; sleep 10")
     cluster.run(f"kubectl -n shop delete pod {old}; sleep 10")
@@ -192,7 +192,7 @@ def test_a_stuck_rollout_is_not_blamed_but_a_quota_is():
 
 @pytest.mark.parametrize(("cpu", "is_offered"), [("100m", True), ("3", False)])
 def test_a_second_replica_is_offered_only_if_another_node_has_room(cpu, is_offered):
-    cluster = WatchedCluster()
+    cluster = watched()
     for name, count in (("web", 1), ("other", 3)):
         cluster.run(f"kubectl create deploy {name} --image=nginx:1.27 --replicas=0")
         cluster.run(f"kubectl set resources deploy {name} --requests=cpu={cpu}")
@@ -203,7 +203,7 @@ def test_a_second_replica_is_offered_only_if_another_node_has_room(cpu, is_offer
 
 
 def test_no_second_try_is_offered_from_an_instant_at_which_the_service_was_down():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     port = "kubectl -n shop patch service cart --type=json -p '[{{op: replace, path: /spec/ports/0/port, value: {}}}]'"
     cluster.run(f"{port.format(81)}; sleep 3")
     cluster.fault("crash-process", 5, component=f"{cluster.node_of('cart')}/kubelet")
@@ -213,7 +213,7 @@ def test_no_second_try_is_offered_from_an_instant_at_which_the_service_was_down(
 
 
 def test_a_deleted_node_is_named_when_its_pods_are_collected():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     node = cluster.node_of("cart")
     cluster.run(f"kubectl delete node {node}")
     cluster.wait(90)
@@ -221,7 +221,7 @@ def test_a_deleted_node_is_named_when_its_pods_are_collected():
 
 
 def test_a_drain_is_repeated_from_its_beginning_after_the_node_is_uncordoned():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     node = cluster.node_of("cart")
     cluster.run(f"kubectl drain {node} --ignore-daemonsets; sleep 5")
     before = cluster.records("consequence")[0].improvement
@@ -230,7 +230,7 @@ def test_a_drain_is_repeated_from_its_beginning_after_the_node_is_uncordoned():
 
 
 def test_a_node_with_old_rules_still_reaches_the_old_port():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     cluster.fault("crash-process", 1, component=f"{cluster.node_of('api')}/kube-proxy")
     cluster.run("""kubectl -n shop patch service cart -p '{"spec": {"ports": [{"port": 80, "targetPort": 9}]}}'""")
     cluster.wait(5)
@@ -238,7 +238,7 @@ def test_a_node_with_old_rules_still_reaches_the_old_port():
 
 
 def test_a_node_that_boots_with_a_full_disk_cannot_give_addresses():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     node = cluster.node_of("cart")
     cluster.fault("fill-disk", 1, host=node)
     cluster.fault("crash-host", 5, host=node)

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from watched_cluster import WatchedCluster
+from watched_cluster import watched
 
 from orrery.run.projections import stuck
 
@@ -49,7 +49,7 @@ def problems(cluster, about="workload"):
 
 
 def test_replicas_that_fail_alike_are_one_problem_with_their_field():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run("kubectl create deployment web --image=nginx:1.999 --replicas=3; sleep 20")
     ((text, needs_edit),) = problems(cluster)
     assert text.startswith("3 web Pods are not running: ") and needs_edit
@@ -61,7 +61,7 @@ def test_replicas_that_fail_alike_are_one_problem_with_their_field():
 
 
 def test_a_rule_is_blamed_only_if_a_repair_would_not_help():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.apply(APART)
     cluster.fault("crash-host", 70, host="worker-1")
     ((text, needs_edit),) = problems(cluster)
@@ -74,7 +74,7 @@ def test_a_rule_is_blamed_only_if_a_repair_would_not_help():
 
 
 def test_a_pod_that_is_not_ready_is_a_problem_only_with_a_reason():
-    cluster = WatchedCluster()
+    cluster = watched()
     for name, probe in (("deaf", "httpGet: {port: 81}"), ("slow", "httpGet: {port: 80}, initialDelaySeconds: 300")):
         spec = f"{{containers: [{{name: main, image: 'nginx:1.27', readinessProbe: {{{probe}}}}}]}}"
         cluster.apply(f"{{apiVersion: v1, kind: Pod, metadata: {{name: {name}}}, spec: {spec}}}")
@@ -84,7 +84,7 @@ def test_a_pod_that_is_not_ready_is_a_problem_only_with_a_reason():
 
 
 def test_refused_pods_are_a_problem_although_none_exists():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run("kubectl label namespace default pod-security.kubernetes.io/enforce=restricted")
     cluster.run("kubectl create deployment web --image=nginx:1.27; sleep 2")
     ((text, needs_edit),) = problems(cluster)
@@ -93,7 +93,7 @@ def test_refused_pods_are_a_problem_although_none_exists():
 
 
 def test_a_pod_waits_for_a_disk_that_another_node_holds():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run("kubectl label nodes --all --overwrite topology.kubernetes.io/zone=one")
     cluster.apply(DRIVER.read_text())
     cluster.apply(SHARING)
@@ -105,7 +105,7 @@ def test_a_pod_waits_for_a_disk_that_another_node_holds():
 
 
 def test_a_node_that_is_not_ready_has_its_cause_and_its_pods_are_not_listed():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.run("kubectl create deployment web --image=nginx:1.27 --replicas=3; sleep 10")
     cluster.fault("hang-process", 70, component="worker-2/kubelet")
     assert problems(cluster, "node") == [("The node worker-2 is NotReady: kubelet is hung on worker-2.", False)]
@@ -113,21 +113,21 @@ def test_a_node_that_is_not_ready_has_its_cause_and_its_pods_are_not_listed():
 
 
 def test_an_api_server_that_the_load_balancer_cannot_reach_gets_no_tick():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.fault("cut-link", 2, a="cp-1", b="lb")
     (server,) = (each for each in cluster.records("component") if each.name == "kube-apiserver")
     assert server.blocked.en == "The load balancer cannot reach it: the link cp-1 – lb is cut."
 
 
 def test_a_crashed_component_is_not_listed_again_as_its_pod():
-    cluster = WatchedCluster()
+    cluster = watched()
     cluster.fault("crash-process", 30, component="cp-1/kube-scheduler")
     assert "CrashLoopBackOff" in cluster.run("kubectl -n kube-system get pod kube-scheduler-cp-1")
     assert problems(cluster) == []
 
 
 def test_the_list_recovers_from_an_error_in_a_rule(monkeypatch):
-    cluster = WatchedCluster()
+    cluster = watched()
     store = cluster.simulation.store
     with monkeypatch.context() as patch:
         patch.setattr(stuck, "of_pod", lambda *_: 1 / 0)
@@ -142,7 +142,7 @@ def test_the_list_recovers_from_an_error_in_a_rule(monkeypatch):
 
 
 def test_a_used_up_quota_is_named():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     cluster.run("kubectl -n shop create quota few --hard=pods=2; sleep 2")
     cluster.run("kubectl -n shop scale deploy cart --replicas=2")
     cluster.wait(5)
@@ -151,14 +151,14 @@ def test_a_used_up_quota_is_named():
 
 
 def test_what_a_deleted_namespace_takes_away_is_blamed_on_it():
-    cluster = WatchedCluster(shop=True, visitors=True)
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl run outsider --image=orrery/visitors:1.0 -- http://frontend.shop; sleep 10")
     cluster.run("kubectl delete namespace shop --wait=false; sleep 7")
     assert cluster.closing_line().endswith(": the namespace shop was deleted.")
 
 
 def test_the_shop_fails_a_probe_with_a_wrong_path():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     probe = '{name: cart, readinessProbe: {httpGet: {path: /health}}}'
     cluster.run(f"kubectl -n shop patch deploy cart -p 'spec: {{template: {{spec: {{containers: [{probe}]}}}}}}'")
     cluster.wait(40)
@@ -168,7 +168,7 @@ def test_the_shop_fails_a_probe_with_a_wrong_path():
 
 
 def test_a_pod_that_a_label_has_taken_out_of_service_is_no_client():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     cluster.apply("""
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

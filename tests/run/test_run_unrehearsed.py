@@ -1,7 +1,7 @@
 """The shop after faults and edits that no scene shows, with its visitors as the witness."""
 
 import pytest
-from watched_cluster import WatchedCluster
+from watched_cluster import watched
 
 from orrery.records.actions import RepeatedStep
 
@@ -9,11 +9,6 @@ pytestmark = pytest.mark.integration
 
 ALL_UP = {"frontend": "up", "api": "up", "cart": "up"}
 RECREATE = """kubectl -n shop patch deploy cart -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'"""
-
-
-@pytest.fixture
-def cluster():
-    return WatchedCluster(shop=True, visitors=True)
 
 
 def selecting(service, selector):
@@ -24,7 +19,8 @@ def waits(cluster, kind):
     return [each.address for each in cluster.records("wait") if each.kind == kind]
 
 
-def test_without_the_load_balancer_old_rules_keep_the_shop_up(cluster):
+def test_without_the_load_balancer_old_rules_keep_the_shop_up():
+    cluster = watched(shop=True, visitors=True)
     cluster.fault("crash-host", 0, host="lb")
     for _ in range(35):
         cluster.wait(2)
@@ -37,14 +33,16 @@ def test_without_the_load_balancer_old_rules_keep_the_shop_up(cluster):
         assert any(" lb" in line for line in cluster.why(address)), cluster.why(address)
 
 
-def test_nodes_that_are_only_not_ready_are_not_blamed_beside_a_crash(cluster):
+def test_nodes_that_are_only_not_ready_are_not_blamed_beside_a_crash():
+    cluster = watched(shop=True, visitors=True)
     node = cluster.node_of("cart")
     cluster.fault("crash-host", 70, host="lb")
     cluster.fault("crash-host", 3, host=node)
     assert f"{node} is off" in cluster.closing_line() and "frontend on it" not in cluster.closing_line()
 
 
-def test_a_new_service_that_the_rules_never_reach_is_not_told_as_starting(cluster):
+def test_a_new_service_that_the_rules_never_reach_is_not_told_as_starting():
+    cluster = watched(shop=True, visitors=True)
     for worker in (1, 2, 3):
         cluster.fault("crash-process", 0, component=f"worker-{worker}/kube-proxy")
     cluster.run("kubectl -n shop delete service cart; kubectl -n shop expose deploy cart --port=80 --target-port=8080")
@@ -52,7 +50,8 @@ def test_a_new_service_that_the_rules_never_reach_is_not_told_as_starting(cluste
     assert [(each.is_starting, each.is_unreachable) for each in cluster.records("availability")][-1] == (False, True)
 
 
-def test_a_second_try_without_any_harm_says_so(cluster):
+def test_a_second_try_without_any_harm_says_so():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl -n shop scale deployment cart --replicas=2; sleep 15")
     cluster.simulation.trials.repeat([RepeatedStep(after_ns=0, fault="", arguments={"node": cluster.node_of("cart")})])
     cluster.wait(30)
@@ -60,14 +59,16 @@ def test_a_second_try_without_any_harm_says_so(cluster):
 
 
 @pytest.mark.parametrize("off_s", [20, 48, 55])
-def test_the_recovery_after_a_reboot_does_not_replace_the_line_about_the_outage(cluster, off_s):
+def test_the_recovery_after_a_reboot_does_not_replace_the_line_about_the_outage(off_s):
+    cluster = watched(shop=True, visitors=True)
     node = cluster.node_of("cart")
     cluster.fault("crash-host", off_s, host=node)
     cluster.fault("restart-host", 40, host=node)
     assert f"{node} lost power" in cluster.closing_line()
 
 
-def test_calls_that_go_round_fail_and_end(cluster):
+def test_calls_that_go_round_fail_and_end():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("""kubectl -n shop patch service cart -p '{"spec":{"selector":{"app":"frontend"}}}'; sleep 6""")
     assert cluster.closing_line() == "The shop application is down: requests go around in a loop through api, cart."
     assert "status 500" in cluster.run("kubectl -n shop logs deployment/visitors --tail=1")
@@ -75,7 +76,8 @@ def test_calls_that_go_round_fail_and_end(cluster):
     assert cluster.states() == ALL_UP
 
 
-def test_no_node_counts_down_when_the_quorum_is_back(cluster):
+def test_no_node_counts_down_when_the_quorum_is_back():
+    cluster = watched(shop=True, visitors=True)
     cluster.fault("crash-process", 70, component="cp-1/etcd")
     cluster.fault("heal-all", 0)
     for _ in range(30):
@@ -83,7 +85,8 @@ def test_no_node_counts_down_when_the_quorum_is_back(cluster):
         assert waits(cluster, "not-ready") == []
 
 
-def test_a_full_disk_is_blamed_from_the_start(cluster):
+def test_a_full_disk_is_blamed_from_the_start():
+    cluster = watched(shop=True, visitors=True)
     node = cluster.node_of("cart")
     cluster.fault("fill-disk", 0, host=node)
     while not (line := cluster.closing_line()).startswith("The shop application"):
@@ -94,13 +97,15 @@ def test_a_full_disk_is_blamed_from_the_start(cluster):
     assert f"The node {node} reports DiskPressure." in [each.title.en for each in cluster.records("problem")]
 
 
-def test_a_wrong_image_is_one_cause_and_is_named(cluster):
+def test_a_wrong_image_is_one_cause_and_is_named():
+    cluster = watched(shop=True, visitors=True)
     cluster.run(f"{RECREATE}; kubectl -n shop set image deployment/cart '*=ngnix'")
     cluster.wait(30)
     assert cluster.closing_line() == "The shop application is down: the image ngnix cannot be pulled."
 
 
-def test_a_registry_that_is_off_is_blamed_instead_of_the_image(cluster):
+def test_a_registry_that_is_off_is_blamed_instead_of_the_image():
+    cluster = watched(shop=True, visitors=True)
     cluster.fault("crash-host", 1, host="registry")
     cluster.run(f"{RECREATE}; kubectl -n shop set image deployment/cart '*=example.com/shop/cart:2.0'")
     for seconds in (8, 82):  # before and after the first pull has failed
@@ -112,12 +117,14 @@ def test_a_registry_that_is_off_is_blamed_instead_of_the_image(cluster):
     assert cluster.states()["cart"] == "down" and not any(each.needs_edit for each in cluster.records("problem"))
 
 
-def test_a_deleted_deployment_is_not_told_as_a_deleted_pod(cluster):
+def test_a_deleted_deployment_is_not_told_as_a_deleted_pod():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl -n shop delete deployment cart; sleep 15")
     assert cluster.closing_line() == "The shop application is down: the workload behind cart was deleted."
 
 
-def test_a_pod_that_somebody_has_deleted_was_not_evicted(cluster):
+def test_a_pod_that_somebody_has_deleted_was_not_evicted():
+    cluster = watched(shop=True, visitors=True)
     node = cluster.node_of("cart")
     cluster.fault("crash-host", 5, host=node)
     cluster.run("kubectl -n shop delete pod -l app=cart --wait=false; sleep 8")
@@ -125,27 +132,31 @@ def test_a_pod_that_somebody_has_deleted_was_not_evicted(cluster):
     assert cluster.closing_line().endswith(f"{node} is back.")
 
 
-def test_the_first_obstacle_of_a_request_explains_it(cluster):
+def test_the_first_obstacle_of_a_request_explains_it():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl -n kube-system scale deployment coredns --replicas=0; sleep 15")
     cluster.run("kubectl -n shop scale deployment cart --replicas=0; sleep 10")
     assert cluster.states() == {"frontend": "failing kube-dns", "api": "failing kube-dns", "cart": "down"}
     assert cluster.closing_line().startswith("The shop application is down, for 2 reasons")
 
 
-def test_why_gives_the_present_cause_of_an_outage_that_had_another(cluster):
+def test_why_gives_the_present_cause_of_an_outage_that_had_another():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl -n shop scale deployment cart --replicas=0; sleep 15")
     cluster.run("kubectl -n shop delete service cart; sleep 10")
     assert cluster.why("object:object/services/shop/api")[-2].endswith("cart does not exist; cart is scaled to 0")
 
 
-def test_a_missing_service_stays_a_cause_when_its_caller_has_no_pod_either(cluster):
+def test_a_missing_service_stays_a_cause_when_its_caller_has_no_pod_either():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl -n shop delete service cart; sleep 5")
     for node in {each.node for each in cluster.records("pod") if each.name.startswith("api-")}:
         cluster.fault("crash-host", 2, host=node)
     assert "the Service cart does not exist" in cluster.closing_line() and " off" in cluster.closing_line()
 
 
-def test_a_deleted_service_is_down_for_as_long_as_pods_call_it(cluster):
+def test_a_deleted_service_is_down_for_as_long_as_pods_call_it():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl -n shop delete service frontend; sleep 10")
     assert cluster.states() == ALL_UP | {"frontend": "down"} and cluster.downtimes("frontend")[-1].failed >= 8
     assert [each.service for each in cluster.records("availability") if each.is_missing] == ["shop/frontend"]
@@ -160,12 +171,14 @@ def test_a_deleted_service_is_down_for_as_long_as_pods_call_it(cluster):
     assert cluster.simulation.projections.consequences.harm() is None
 
 
-def test_a_deleted_namespace_leaves_no_service_behind(cluster):
+def test_a_deleted_namespace_leaves_no_service_behind():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl delete namespace shop")
     assert cluster.states() == {} and cluster.records("problem") == [] and cluster.closing_line() == ""
 
 
-def test_a_service_without_its_selector_works_until_its_pod_is_replaced(cluster):
+def test_a_service_without_its_selector_works_until_its_pod_is_replaced():
+    cluster = watched(shop=True, visitors=True)
     cluster.run(f"{selecting('cart', 'null')}; sleep 5")
     assert cluster.states() == ALL_UP
     cluster.run("kubectl -n shop delete pod -l app=cart; sleep 15")
@@ -173,7 +186,8 @@ def test_a_service_without_its_selector_works_until_its_pod_is_replaced(cluster)
     assert cluster.states()["cart"] == "down" and "cart has no selector" in cluster.closing_line()
 
 
-def test_removing_a_wrong_selector_does_not_end_the_outage(cluster):
+def test_removing_a_wrong_selector_does_not_end_the_outage():
+    cluster = watched(shop=True, visitors=True)
     cluster.run(selecting("cart", '{"app":"typo"}') + f"; sleep 5; {selecting('cart', 'null')}; sleep 5")
     assert cluster.closing_line() == (
         "The shop application is down: cart has no selector, so its endpoints are not updated."
@@ -181,14 +195,16 @@ def test_removing_a_wrong_selector_does_not_end_the_outage(cluster):
     assert "The cause has changed, and now cart has" in " ".join(cluster.why(cluster.downtimes("cart")[-1].id))
 
 
-def test_a_cut_in_one_direction_is_told_as_such(cluster):
+def test_a_cut_in_one_direction_is_told_as_such():
+    cluster = watched(shop=True, visitors=True)
     node = cluster.node_of("cart")
     other = next(each.node for each in cluster.records("pod") if each.name.startswith("api-") and each.node != node)
     cluster.fault("cut-link", 3, a=node, b=other, one_way=True)
     assert f"the link {node} → {other} is cut one way" in cluster.closing_line()
 
 
-def test_separate_circles_are_named_separately(cluster):
+def test_separate_circles_are_named_separately():
+    cluster = watched(shop=True, visitors=True)
     cluster.run(selecting("api", '{"app":"frontend"}') + "; " + selecting("cart", '{"app":"api"}') + "; sleep 4")
     assert sorted(each.text.en for each in cluster.records("problem")) == [
         "api and frontend are down: requests go around in a loop through api.",
@@ -196,7 +212,8 @@ def test_separate_circles_are_named_separately(cluster):
     ]
 
 
-def test_a_crash_during_an_outage_does_not_restart_its_clock(cluster):
+def test_a_crash_during_an_outage_does_not_restart_its_clock():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl -n shop scale deployment cart --replicas=0")
     cluster.wait(100)
     for node in sorted({each.node for each in cluster.records("pod") if each.name.startswith("api-")}):
@@ -207,13 +224,15 @@ def test_a_crash_during_an_outage_does_not_restart_its_clock(cluster):
     assert cluster.closing_line().startswith("The shop application was down for 2 minutes")
 
 
-def test_a_name_that_two_namespaces_have_is_told_with_its_namespace(cluster):
+def test_a_name_that_two_namespaces_have_is_told_with_its_namespace():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl create deployment cart --image=nginx:1.27; kubectl expose deployment cart --port=80; sleep 15")
     cluster.run("kubectl scale deployment cart --replicas=0; sleep 5")
     assert [each.title.en for each in cluster.records("problem")] == ["default/cart is down."]
 
 
-def test_an_error_in_the_line_about_a_second_try_does_not_stop_its_faults(cluster, monkeypatch):
+def test_an_error_in_the_line_about_a_second_try_does_not_stop_its_faults(monkeypatch):
+    cluster = watched(shop=True, visitors=True)
     run = cluster.simulation
     monkeypatch.setattr(run.projections.consequences, "repeat_began", lambda until_ns: 1 / 0)
     run.trials.repeat([RepeatedStep(after_ns=0, fault="crash-host", arguments={"host": "worker-1"})])
@@ -226,13 +245,15 @@ def test_an_error_in_the_line_about_a_second_try_does_not_stop_its_faults(cluste
     ("create quota few --hard=pods=8", False),
     ("autoscale deployment cart --min=1 --max=1", False),
 ])
-def test_a_second_replica_is_offered_only_if_it_can_be_had(cluster, command, is_offered):
+def test_a_second_replica_is_offered_only_if_it_can_be_had(command, is_offered):
+    cluster = watched(shop=True, visitors=True)
     cluster.run(f"kubectl -n shop {command}; sleep 3")
     cluster.fault("crash-host", 5, host=cluster.node_of("cart"))
     assert [each.improvement is not None for each in cluster.records("consequence")] == [is_offered]
 
 
-def test_the_boot_that_ends_an_outage_is_not_one_of_its_causes(cluster):
+def test_the_boot_that_ends_an_outage_is_not_one_of_its_causes():
+    cluster = watched(shop=True, visitors=True)
     cluster.fault("crash-host", 30, host="cp-1")
     cluster.fault("restart-host", 40, host="cp-1")
     assert "may have failed over a period of" in cluster.closing_line()
@@ -240,7 +261,8 @@ def test_the_boot_that_ends_an_outage_is_not_one_of_its_causes(cluster):
     assert "requests to frontend have failed." in cluster.closing_line()
 
 
-def test_old_rules_never_make_a_service_count_more_pods_than_it_has(cluster):
+def test_old_rules_never_make_a_service_count_more_pods_than_it_has():
+    cluster = watched(shop=True, visitors=True)
     node = cluster.node_of("cart")
     other = next(each.node for each in cluster.records("pod") if each.name.startswith("api-") and each.node != node)
     cluster.fault("hang-process", 0, component=f"{other}/kube-proxy")
@@ -249,7 +271,8 @@ def test_old_rules_never_make_a_service_count_more_pods_than_it_has(cluster):
     assert [(each.working, each.endpoints) for each in cluster.records("availability") if "cart" in each.id] == [(1, 1)]
 
 
-def test_an_outage_of_unknown_cause_does_not_inherit_the_cause_of_another_service(cluster):
+def test_an_outage_of_unknown_cause_does_not_inherit_the_cause_of_another_service():
+    cluster = watched(shop=True, visitors=True)
     cluster.run("kubectl -n shop scale deployment cart --replicas=0; sleep 5")
     cluster.run("kubectl -n shop delete endpointslice -l kubernetes.io/service-name=api; sleep 5")
     downtimes = cluster.simulation.projections.availability.downtimes.values()

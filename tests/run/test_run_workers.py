@@ -2,7 +2,7 @@
 
 import pytest
 from terminal_client import Simulation
-from watched_cluster import WatchedCluster
+from watched_cluster import WatchedCluster, watched
 
 from orrery.cluster import EXAMPLES, load, new_workers, parse
 from orrery.teaching.exercises.shortcuts import ShortcutRefused, refuse_shortcut
@@ -64,7 +64,7 @@ def test_it_is_like_an_ordinary_worker_of_the_smallest_working_zone():
 
 
 def test_a_removed_worker_leaves_nothing_behind_and_the_run_replays():
-    cluster = WatchedCluster(shop=True, visitors=True)
+    cluster = watched(shop=True, visitors=True)
     run, name = cluster.simulation, cluster.node_of("cart")
     add(cluster)
     isolate(cluster, name)
@@ -158,7 +158,7 @@ def test_an_exercise_allows_them_only_with_faults(kind):
 
 
 def test_an_outage_after_a_removal_is_blamed_on_it():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     node = cluster.node_of("cart")
     flow = cluster.simulation.workers.remove(node)
     cluster.wait(5)
@@ -168,7 +168,7 @@ def test_an_outage_after_a_removal_is_blamed_on_it():
 
 
 def test_a_countdown_ends_when_the_pods_of_a_removed_worker_are_deleted():
-    cluster = WatchedCluster(shop=True)
+    cluster = watched(shop=True)
     name = cluster.node_of("cart")
     cluster.simulation.workers.remove(name)
     cluster.wait(3)

@@ -1,6 +1,7 @@
 """A small cluster with what the page would show about its Services."""
 
 import yaml
+from apart import booted
 from terminal_client import Simulation, TerminalClient
 
 from orrery.cluster import parse
@@ -12,7 +13,7 @@ LAG_NS = 1_100_000_000
 
 
 class WatchedCluster(TerminalClient):
-    def __init__(self, *, shop=False, visitors=False, simulation=None):
+    def __init__(self, shop=False, visitors=False, *, simulation=None):
         super().__init__(simulation or Simulation(7, parse(CLUSTER)))
         _ = self.simulation.history
         self.wait(0 if simulation else 5)
@@ -57,6 +58,11 @@ class WatchedCluster(TerminalClient):
             address.replace("downtime/", "downtime:")
         )
         return [_english(story.title), *(f"{_english(line.actor)} {_english(line.text)}" for line in story.lines)]
+
+
+def watched(*, shop=False, visitors=False):
+    """Returns a WatchedCluster for one test, without booting it again; see `booted`."""
+    return booted(WatchedCluster, shop, visitors)
 
 
 def _name(service):
