@@ -10,17 +10,19 @@ from pathlib import Path
 
 import pytest
 import websockets
-from live_server import LiveServer
+from live_server import SMALL_CLUSTER, LiveServer
 from waiting import HANG_S
 
 pytestmark = pytest.mark.integration
 
-SMALL = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
+WITHOUT_ITS_BODY = (
+    b"POST /api/apply HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\ncontent-length: 90\r\n"
+    b"expect: 100-continue\r\n\r\n"
+)
 
 
-def test_it_exits_while_pages_terminals_and_watches_are_open(tmp_path: Path) -> None:
-    (tmp_path / "small.yaml").write_text(SMALL)
-    server = LiveServer(tmp_path, "--config", str(tmp_path / "small.yaml"))
+def test_it_exits_while_pages_terminals_watches_and_requests_are_open(tmp_path: Path) -> None:
+    server = LiveServer(tmp_path, SMALL_CLUSTER)
     token = (tmp_path / "state" / "token").read_text().strip()
     tls = ssl.create_default_context()
     tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
@@ -39,12 +41,16 @@ def test_it_exits_while_pages_terminals_and_watches_are_open(tmp_path: Path) -> 
             head = f"GET /api/v1/pods?watch=true HTTP/1.1\r\nhost: localhost\r\nauthorization: Bearer {token}\r\n\r\n"
             asking.write(head.encode())
             assert b"200" in await watch.readline()
+            response, request = await asyncio.open_connection("127.0.0.1", server.port)
+            request.write(WITHOUT_ITS_BODY)
+            assert b"100 Continue" in await response.readline()
             server.process.send_signal(signal.SIGTERM)
             await asyncio.to_thread(server.process.wait, HANG_S)
 
     try:
         asyncio.run(stay())
         assert server.process.returncode == 0
-        assert "Traceback" not in server.log.read_text()
+        log = server.log.read_text()
+        assert "Traceback" not in log and "ERROR" not in log, log
     finally:
         server.process.kill()

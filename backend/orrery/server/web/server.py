@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import logging
 import signal
 import socket
 import tempfile
@@ -50,6 +51,7 @@ MAX_WEBSOCKET = 64 << 10  # bytes of one frame from a browser
 MAX_STREAM = 1 << 20  # bytes of one frame of `kubectl exec` and `port-forward`
 STREAM_PONG_S = 60.0  # kubectl does not answer while its output waits, for example for `less`
 PING_EVERY_S, PONG_WITHIN_S = 5.0, 10.0  # to notice pages that are gone
+CANCELLED_AT_EXIT = "timeout graceful shutdown exceeded"
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,6 +86,12 @@ class _Server(uvicorn.Server):
     @contextlib.contextmanager
     def capture_signals(self) -> Iterator[None]:
         yield
+
+
+def _is_worth_logging(record: logging.LogRecord) -> bool:
+    """Filters out uvicorn's errors about the requests that it cancels itself when the server stops."""
+    error = record.exc_info[1] if record.exc_info else None
+    return not isinstance(error, asyncio.CancelledError) and CANCELLED_AT_EXIT not in str(record.msg)
 
 
 async def serve(
@@ -137,6 +145,7 @@ async def serve(
     etcd = EtcdServers(lambda: manager.clients_branch, options.etcd_host, options.etcd_ports, say)
 
     def end() -> None:
+        logging.getLogger("uvicorn.error").addFilter(_is_worth_logging)
         lessons.stop()
         gateway.close()
         for server in servers:
