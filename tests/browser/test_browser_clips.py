@@ -50,6 +50,7 @@ def test_timers_frames_and_css_animations_move_only_with_the_camera(headless, tm
         assert camera.run("box.offsetLeft") == 200
 
 
+@pytest.mark.long
 def test_a_slow_browser_renders_the_same_frames(headless):
     def digests(latency_ms):
         with open_film(find_source(Path("lecture"), 7), range(8, 9), Look("ko"), headless) as film:
@@ -65,6 +66,7 @@ def test_a_slow_browser_renders_the_same_frames(headless):
     assert len(set(fast)) > 5 and digests(200) == fast
 
 
+@pytest.mark.long
 def test_a_question_comes_before_its_answer_and_a_table_fills_row_by_row(headless):
     seen = []
     with open_film(find_source(SMALL, 7), range(1, 4), Look(), headless) as film:
@@ -120,6 +122,7 @@ def test_a_stopped_export_keeps_the_old_file_and_leaves_no_process(victim, numbe
     assert [*tmp_path.iterdir()] == [output] and output.read_text() == "earlier"
 
 
+@pytest.mark.long
 def test_the_export_menu_shows_the_command_for_the_step_or_scene(chromium, live_server):
     def command_at(address):
         page = open_page(chromium)

@@ -145,6 +145,7 @@ def test_a_picture_that_scrolls_says_so_and_shows_what_begins_to_fail(stage: Sta
     stage.expect(lambda: 0 < failing.bounding_box()["y"] - room["y"] < room["height"])
 
 
+@pytest.mark.long
 def test_a_learner_is_led_out_of_a_container_and_back_from_a_deleted_pod(stage: Stage) -> None:
     page, address = stage.page, f"{stage.server.address}/?lang=en#/exercise"
     page.goto(f"{address}/kubectl")

@@ -80,6 +80,7 @@ def test_the_presenter_shows_a_students_cluster_without_the_name(chromium: Brows
         server.close()
 
 
+@pytest.mark.long
 def test_back_and_forward_leave_and_reopen_an_exercise(stage):
     pod = begin(stage)
     stage.page.go_back()

@@ -56,10 +56,8 @@ def filmed(chromium, server, lesson):
     return film
 
 
-@pytest.mark.parametrize("lesson", [
-    "scene-first-deployment",
-    *(pytest.param(name, marks=pytest.mark.long) for name in ("lecture", "raft", "scheduling")),
-])
+@pytest.mark.long
+@pytest.mark.parametrize("lesson", ["scene-first-deployment", "lecture", "raft", "scheduling"])
 def test_no_frame_is_empty_or_has_the_picture_of_another_step(chromium, live_server, lesson):
     live_server.begin_again()
     film = filmed(chromium, live_server, lesson)

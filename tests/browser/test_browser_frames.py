@@ -4,6 +4,7 @@ import pytest
 from browser_stage import connect
 from live_server import PageApi
 from playwright.sync_api import Browser, expect
+from samples import one_in
 from scene_frames import MEASURES, faults_of, open_page, present, teach
 
 pytestmark = pytest.mark.integration
@@ -48,7 +49,7 @@ SAMPLE = {
 }
 
 
-@pytest.mark.parametrize("theme", SAMPLE)
+@pytest.mark.parametrize("theme", one_in(2, SAMPLE))
 def test_frames_have_few_large_words_with_enough_contrast(
     chromium: Browser, shared_server: PageApi, theme: str
 ) -> None:

@@ -74,6 +74,7 @@ def test_arrow_keys_move_the_focused_timeline(stage: Stage) -> None:
     assert stepped_ns / 1e9 == pytest.approx(max(shown_s, 20) * 1.06 / 200, rel=0.1), "not one message"
 
 
+@pytest.mark.long
 def test_a_select_reached_by_keyboard_keeps_its_own_keys(stage: Stage) -> None:
     stage.open()
     stage.part("play-pause").focus()
@@ -106,6 +107,7 @@ def test_the_timeline_is_zoomed_with_the_documented_keys(stage: Stage) -> None:
     stage.save_screenshots("8-keys")
 
 
+@pytest.mark.long
 def test_hosts_are_split_into_groups_by_keyboard(stage: Stage) -> None:
     stage.open()
     press(stage, "x")

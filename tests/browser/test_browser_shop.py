@@ -80,6 +80,7 @@ def test_the_list_of_problems_repairs_a_fault_and_keeps_what_an_edit_has_broken(
     stage.expect(lambda: "applied NetworkPolicy deny" in " ".join(stage.shown("why").split()))
 
 
+@pytest.mark.long
 def test_a_deleted_service_keeps_its_box_its_story_and_its_place_on_the_map(stage):
     add_shop(stage)
     assert stage.server.post("/api/delete", {"resource": "services", "namespace": "shop", "name": "cart"})[0] == 200

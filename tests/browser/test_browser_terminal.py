@@ -70,6 +70,7 @@ def test_the_lectures_commands_run_while_the_stage_is_visible(stage: Stage) -> N
     stage.expect(lambda: stage.part("terminal-drawer").count() == 0)
 
 
+@pytest.mark.long
 def test_a_terminal_that_is_moved_in_a_busy_browser_still_follows_its_output(stage: Stage) -> None:
     stage.page.add_init_script(f"({BUSY})()")
     stage.open()

@@ -111,6 +111,7 @@ class Learner:
         return lines
 
 
+@pytest.mark.long
 def test_a_task_is_not_done_without_its_service_and_one_step_back_finishes_the_chapter():
     learner = Learner("services").reach("unlabel")
     assert learner.checks == 0
@@ -190,6 +191,7 @@ def test_a_wrong_edit_for_the_task_raises_no_alarm_until_the_solution_is_shown()
     assert "`shop.yaml`" in learner.step.damage.text.en
 
 
+@pytest.mark.long
 def test_a_solution_may_use_a_variable_from_an_earlier_step():
     text = OWN.replace("Hello.", "Hello., task: Name it., type: [A=cm], until: last.ok").replace("get cm", "get $A")
     learner = Learner(*read(text).lesson.exercises.values()).reach("read")

@@ -75,6 +75,7 @@ def test_viewers_do_not_wait_in_real_time_for_the_new_machine_of_an_upgrade():
     assert run.projections.objects.get(NODES, "", "w1-new") is not None
 
 
+@pytest.mark.long
 def test_a_watched_upgrade_opens_shortly_before_the_outage():
     last = {"nodeSelector": {"turn": "last"}}
     nodes = {"workers": [{"name": "w1"}, {"name": "w2"}, {"name": "w3", "labels": {"turn": "last"}}]}

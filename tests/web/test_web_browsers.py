@@ -145,6 +145,7 @@ def test_an_attempt_moves_between_browser_and_server_and_is_checked_by_replay(se
     assert graded.stdout.splitlines()[1].split()[:2] == ["A", "1"], graded
 
 
+@pytest.mark.long
 def test_a_student_has_the_name_of_their_last_own_branch_but_not_that_of_a_fork(server):
     student = Member(server)
     for query, name in (("", "first"), ("", "Hana"), ("?fork=true", "what if")):

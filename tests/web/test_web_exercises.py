@@ -397,6 +397,7 @@ def test_without_in_browser_no_student_gets_an_exercise_or_reports_progress(serv
     assert all(reply.status_code == 422 and "--in-browser" in reply.text for reply in (task, told))
 
 
+@pytest.mark.long
 def test_open_attempts_keep_their_clusters_and_the_newcomer_is_told_at_the_limit(server):
     student, branches = Student(server), []
     with contextlib.ExitStack() as pages:

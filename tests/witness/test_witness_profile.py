@@ -1,6 +1,7 @@
 """What the page is told agrees with real requests, and the profile finds planted bugs in the diagnosis."""
 
 import pytest
+from samples import one_in
 
 from orrery.cli.application import run
 from orrery.kernel import SECOND
@@ -21,7 +22,7 @@ def script(*mishaps):
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize(("seed", "mishaps"), [
+@pytest.mark.parametrize(("seed", "mishaps"), one_in(6, [
     (2, None),
     (8, script("0 wrong-port frontend 40", "22 crash-process worker-3/containerd 65", "44 drain worker-2 0")),
     (19, script("0 no-replicas orders 65", "6 no-selector stock 40")),
@@ -41,7 +42,7 @@ def script(*mishaps):
     (93013, script("0 crash-process cp-1/kube-controller-manager 15", "3 click-delete-object orders 0")),
     (94013, script("0 isolate worker-4 65", "31 click-selector prices 20")),
     (0, script("0 no-selector cart 40", "6 delete-pod cart 0")),
-])
+], is_row=True))
 def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed, mishaps):
     outcome = profile.run(seed, 1, mishaps)
     assert outcome.broken == ()
