@@ -106,6 +106,7 @@ def test_services_nodes_zones_and_the_cluster_have_their_actions(stage):
     stage.part("run-begin").wait_for()
 
 
+@pytest.mark.long
 def test_errors_appear_at_the_click_and_a_form_keeps_its_values(stage):
     add_shop(stage)
     clicks(stage, "pod:cart", "menu-owner-scale", replicas="2; reboot")
@@ -127,6 +128,7 @@ def test_errors_appear_at_the_click_and_a_form_keeps_its_values(stage):
     stage.expect(lambda: stage.part("click").get_attribute("data-state") == "failed")
 
 
+@pytest.mark.long
 def test_the_menu_the_panel_objects_and_the_search_offer_the_same_by_keyboard(stage):
     def offered(prefix):
         stage.part(f"{prefix}-owner-scale").wait_for()

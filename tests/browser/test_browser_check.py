@@ -25,7 +25,6 @@ def report_is_whole(stage):
     stage.wait("the check ends", lambda: stage.page.locator("[data-final=true]").count())
 
 
-@pytest.mark.site_sample
 def test_dropped_files_are_checked_and_a_fix_is_applied(stage):
     sent = []
     stage.page.on("request", lambda request: sent.append(request.post_data or ""))
@@ -59,6 +58,7 @@ def test_a_file_that_cannot_be_read_is_named_with_its_line(stage):
     stage.wait("the error", lambda: "cart.yaml: line" in stage.shown("check-error"))
 
 
+@pytest.mark.long
 def test_an_object_that_is_not_checked_is_counted_and_listed(stage):
     release = {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease", "metadata": {"name": "shop"}}
     drop(stage, text_of(release))

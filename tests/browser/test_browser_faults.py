@@ -86,8 +86,8 @@ def test_the_pods_of_a_crashed_worker_are_replaced(stage: Stage) -> None:
         fresh = [pod for pod in stage.pods("web-") if pod["node"] != worker]
         return len(fresh) == 3 and all("Running" in pod["said"] for pod in fresh)
 
-    stage.advance_until("the Pods are evicted", lambda: any(
-        pod["name"] in before and "Running" not in pod["said"] for pod in stage.pods("web-")), step_s=10)
+    stage.wait("the Pods are evicted", lambda: any(
+        pod["name"] in before and "Running" not in pod["said"] for pod in stage.pods("web-")))
     stage.advance_until("three Pods are running on other nodes", replaced)
     stage.save_screenshots("3-worker-replaced")
     stage.act_on_host(worker, "restart-host")
@@ -122,6 +122,7 @@ def test_a_reset_slider_repairs_its_fault_and_disk_faults_can_be_undone(stage: S
     stage.expect(lambda: "None." in stage.text("fault-panel"))
 
 
+@pytest.mark.long
 def test_a_line_previews_both_sides_and_leaves_one_border(stage: Stage) -> None:
     stage.open()
     stage.go("overview")

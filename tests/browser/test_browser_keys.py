@@ -60,6 +60,7 @@ def test_a_clicker_works_after_a_click_on_the_timeline_a_select_or_a_checkbox(st
     stage.keeps(wild.is_checked, "the keys did not change the checkbox")
 
 
+@pytest.mark.long
 def test_arrow_keys_move_the_focused_timeline(stage: Stage) -> None:
     stage.open()
     stage.advance(20)

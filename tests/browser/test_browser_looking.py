@@ -74,6 +74,7 @@ def _check_matrix(matrix: dict[str, Any], winner: str) -> None:
     assert rows[winner]["total"] == max(row["total"] for row in rows.values())
 
 
+@pytest.mark.long
 def test_an_unschedulable_pod_shows_the_reason_for_each_node(stage: Stage) -> None:
     stage.open()
     stage.control(action="mode", mode="real-time")

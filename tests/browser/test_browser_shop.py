@@ -63,6 +63,7 @@ def test_requests_fail_after_a_crash_and_a_line_says_why(stage):
     stage.expect(lambda: stage.violations() == [])
 
 
+@pytest.mark.long
 def test_the_list_of_problems_repairs_a_fault_and_keeps_what_an_edit_has_broken(stage):
     add_shop(stage)
     stage.apply("""{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: shop},

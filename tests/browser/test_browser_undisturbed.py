@@ -15,6 +15,7 @@ def start_pod(stage: Stage, name: str) -> None:
     stage.advance(10)
 
 
+@pytest.mark.long
 def test_an_error_stays_in_the_yaml_dialog(stage: Stage) -> None:
     stage.open()
     stage.pause()

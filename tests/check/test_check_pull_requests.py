@@ -71,6 +71,7 @@ def test_one_known_outage_does_not_hide_a_new_dependency_on_another():
     assert "1 new or worse error" in headline(with_baseline(after, saved(before)))
 
 
+@pytest.mark.long
 def test_a_policy_may_admit_more_clients_but_not_fewer():
     def admitting(*names):
         peers = [{"namespaceSelector": {"matchLabels": {"team": name}}} for name in names]
@@ -82,6 +83,7 @@ def test_a_policy_may_admit_more_clients_but_not_fewer():
     assert with_baseline(narrow, saved(wide)).exit_code(STRICT) == 1
 
 
+@pytest.mark.long
 def test_egress_may_be_opened_but_not_closed():
     def allowing(*ports):
         spec = {"podSelector": {}, "policyTypes": ["Egress"], "egress": [{"ports": [{"port": each} for each in ports]}]}

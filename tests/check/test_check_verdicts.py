@@ -47,6 +47,7 @@ def test_recreate_is_deliberate_for_one_replica_with_a_claim():
     assert causes_in(checked(web, service("web"), claim | {"spec": DISK}, quick=True)) == [("one-replica", "web")]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("fields", "found"), [({}, [("unready-endpoints", "error")]), ({"clusterIP": "None"}, [])])
 def test_unready_pods_count_once_unless_they_are_published_for_peers(fields, found):
     services = (service(name, selector={"app": "db"}, publishNotReadyAddresses=True, **fields) for name in "ab")
@@ -71,6 +72,7 @@ def test_a_load_balancer_with_local_traffic_needs_a_longer_delay():
     assert finding.cause == "no-prestop" and "seconds: 15" in "".join(finding.fix.fix.diff)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("address", "count"), [("127.0.0.1:5432", 1), ("127.0.0.1:8080", 0)])
 def test_a_sidecar_must_outlive_the_server_that_calls_it(address, count):
     web, *others = sound("web", env=[{"name": "DB", "value": address}])
@@ -113,6 +115,7 @@ def test_a_quorum_store_is_recognized(image, replicas, more, found, asks):
     assert verdicts(report) == found and any("leastReady" in each.reason for each in report.unchecked) == asks
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("provisioner", "found"), [("rancher.io/local-path", ["pinned"]), ("ebs.csi.aws.com", [])])
 def test_a_local_disk_stays_on_its_node(provisioner, found):
     claim = {"metadata": {"name": "d"}, "spec": {**DISK, "storageClassName": "fast"}}
@@ -181,6 +184,7 @@ def test_pods_without_the_named_port_do_not_count_as_replicas():
     assert causes_in(report) == [("one-replica", "web")] and report.unchecked == ()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("zones", "is_pinned"), [(("z0", "z1"), False), (("z0", "z0"), True)])
 def test_one_workload_for_each_zone_is_deliberate(zones, is_pinned):
     nodes = {"workers": [{"name": f"w{number}", "zone": f"z{number % 2}"} for number in range(4)]}
@@ -189,6 +193,7 @@ def test_one_workload_for_each_zone_is_deliberate(zones, is_pinned):
     assert (("pinned", "web-0") in causes_in(report)) == is_pinned
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("operator", ["Gt", "Lt"])
 def test_the_nodes_meet_a_numeric_affinity(operator):
     terms = [{"matchExpressions": [{"key": "example.com/generation", "operator": operator, "values": ["4"]}]}]
@@ -274,6 +279,7 @@ def test_a_rolling_update_is_not_blamed_for_a_missing_probe():
     assert causes_in(report) == [("no-readiness-probe", "web")]
 
 
+@pytest.mark.long
 def test_a_budget_that_allows_losing_the_quorum_is_not_called_clean():
     etcd = store(3, "example.com/etcd:3")[0]
     (part,) = checked(etcd, service("db"), budget("db", minAvailable=1), nodes=NODES, placements=2).unchecked

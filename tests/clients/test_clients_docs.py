@@ -39,9 +39,9 @@ LISTS = "compatibility.md"  # its `text` blocks list names
 CHECKED_WITH_OUTPUT = "orrery check examples/bookshop.yaml --fail-on never\n"  # by test_check_command.py
 CHANGE_ORRERY = ("add-a-controller.md", "add-an-image.md", "add-a-tool.md")
 LONG = (
-    "autoscaling.md", "check-in-ci.md", "dropped-requests.md", "extend-the-api.md", "find-bugs.md", "helm.md",
-    "ingress.md", "load-and-failures.md", "monitoring.md", "ray.md", "script.md", "storage.md", "write-a-lesson.md",
-    "write-an-exercise.md",
+    "autoscaling.md", "check.md", "check-in-ci.md", "dropped-requests.md", "extend-the-api.md", "find-bugs.md",
+    "helm.md", "ingress.md", "load-and-failures.md", "monitoring.md", "ray.md", "script.md", "storage.md",
+    "write-a-lesson.md", "write-an-exercise.md",
 )
 
 # These cannot run here: make (its targets are checked), what needs a Ray cluster, docker, and pip. `orrery serve` does

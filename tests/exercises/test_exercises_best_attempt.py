@@ -55,6 +55,7 @@ def test_closing_an_exam_stops_its_clusters_taking_actions_and_keeps_the_points(
     asyncio.run(work())
 
 
+@pytest.mark.long
 def test_undo_keeps_the_points_of_an_exam_until_they_are_outdone(tmp_path):
     async def work():
         async with a_class(tmp_path) as room:
@@ -72,6 +73,7 @@ def test_undo_keeps_the_points_of_an_exam_until_they_are_outdone(tmp_path):
     asyncio.run(work())
 
 
+@pytest.mark.long
 def test_a_hand_in_brings_its_best_attempt_and_leaves_the_roster_as_it_is(tmp_path):
     async def work():
         async with a_class(tmp_path) as room:

@@ -73,6 +73,7 @@ def test_admission_names_the_refuser_and_what_was_added() -> None:
     assert "+ account: default" in text_of(good) and "+ tolerations ×2" in text_of(good)
 
 
+@pytest.mark.long
 def test_a_webhook_refuses_changes_fails_or_is_removed() -> None:
     denied, labelled, down, removed = figures("admission-webhook")
     assert titles(denied, id="refuser", missing=False) == titles(down, id="refuser", missing=True) == ["checker"]
