@@ -13,7 +13,7 @@ from programs import program
 PROMISES = tomllib.loads((Path(__file__).parents[1] / "promises.toml").read_text(encoding="utf-8"))
 PROMISED = {f"tests/{name}" for table in PROMISES.values() for names in table.values() for name in names}
 MAIN_JOB = {f"tests/{name}" for names in PROMISES["main-job"].values() for name in names}
-SHARES = 30
+SHARES = 60
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
