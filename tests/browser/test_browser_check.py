@@ -21,13 +21,24 @@ def drop(stage, text):
     stage.page.evaluate(DROP, text)
 
 
+def requests_of(stage):
+    """Returns a list that collects the bodies of the page's requests."""
+    sent = []
+    stage.page.on("request", lambda request: sent.append(request.post_data or ""))
+    return sent
+
+
+def assert_only_a_server_got_the_file(stage, sent):
+    is_site = stage.page.evaluate("'site' in document.body.dataset")
+    assert any("plum-orchard" in each for each in sent) != is_site, "on a site nothing leaves the browser"
+
+
 def report_is_whole(stage):
     stage.wait("the check ends", lambda: stage.page.locator("[data-final=true]").count())
 
 
 def test_dropped_files_are_checked_and_a_fix_is_applied(stage):
-    sent = []
-    stage.page.on("request", lambda request: sent.append(request.post_data or ""))
+    sent = requests_of(stage)
     drop(stage, text_of(workload("cart"), service("cart"), SECRET))
     report_is_whole(stage)
     cell = stage.part("check-cell-default/cart-0")
@@ -39,8 +50,7 @@ def test_dropped_files_are_checked_and_a_fix_is_applied(stage):
     with stage.page.expect_download() as saved:
         stage.part("check-save").click()
     assert "replicas: 2" in saved.value.path().read_text()
-    is_site = stage.page.evaluate("'site' in document.body.dataset")
-    assert any("plum-orchard" in each for each in sent) != is_site, "on a site nothing leaves the browser"
+    assert_only_a_server_got_the_file(stage, sent)
 
 
 @pytest.mark.long
@@ -53,9 +63,12 @@ def test_a_cell_plays_its_failure(stage):
     stage.wait("the outage is on the screen", lambda: said in stage.shown("narration"))
 
 
+@pytest.mark.site_sample
 def test_a_file_that_cannot_be_read_is_named_with_its_line(stage):
-    drop(stage, "kind: Service\nspec: [\n")
+    sent = requests_of(stage)
+    drop(stage, "kind: plum-orchard\nspec: [\n")
     stage.wait("the error", lambda: "cart.yaml: line" in stage.shown("check-error"))
+    assert_only_a_server_got_the_file(stage, sent)
 
 
 @pytest.mark.long
