@@ -25,7 +25,7 @@ from orrery.check.input.documents import SourceText
 from orrery.check.input.loader import prepare
 from orrery.check.report import CheckFinding
 from orrery.check.settled_cluster import settle_first_placement
-from orrery.run.projections.named_services import MOST_TEXT, expanded_settings
+from orrery.run.facts.traffic.named_services import MOST_TEXT, expanded_settings
 
 LIVENESS = {"livenessProbe": {"tcpSocket": {"port": 8080}, "initialDelaySeconds": 20}}
 KEY = {"env": [{"name": "A", "valueFrom": {"configMapKeyRef": {"name": "options", "key": "colour"}}}]}

@@ -6,7 +6,7 @@ from own_applications import prepared, service, workload
 from orrery.check.settled_cluster import ClusterChange, Recipe, SettledCluster
 from orrery.machinery.objects import labels_of
 from orrery.machinery.resources import PODS
-from orrery.run.projections.reach.service import ReachedService
+from orrery.run.facts.reach.service import ReachedService
 
 
 @pytest.mark.integration

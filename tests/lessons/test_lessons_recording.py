@@ -6,8 +6,8 @@ from terminal_client import default_run
 from orrery.kernel import SECOND
 from orrery.records.lessons import RecordedStep, RecordRequest
 from orrery.records.offers import ActionRequest
-from orrery.run.actions.catalogue.subject import ClusterView
-from orrery.run.actions.clicks import Click
+from orrery.run.menus.catalogue.subject import ClusterView
+from orrery.run.menus.clicks import Click
 from orrery.run.simulation import Simulation
 from orrery.teaching.lessons import checking, cluster_file
 from orrery.teaching.lessons.clusters import cluster_of, cluster_text

@@ -9,7 +9,7 @@ from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.records.applications import AppRecord, TrafficRecord
 from orrery.records.figures import Arrow, Box
-from orrery.run.projections.applications import GONE_KEPT
+from orrery.run.facts.workloads.applications import GONE_KEPT
 from orrery.run.simulation import Simulation
 from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
 from orrery.teaching.scenes import SCENES, manifests, run_headless, state

@@ -5,7 +5,7 @@ import json
 import pytest
 from watched_cluster import watched
 
-from orrery.run.projections.named_services import addresses_in
+from orrery.run.facts.traffic.named_services import addresses_in
 
 ASKS = "while true; do wget -q -T 2 -O /dev/null $URL && echo OK; sleep 2; done"
 DENY = {

@@ -10,7 +10,7 @@ from orrery.kernel import SECOND
 from orrery.machinery.resources import DEPLOYMENTS
 from orrery.records.actions import ApplyResult
 from orrery.run.actions.user_actions import ResponseHandler
-from orrery.run.inventory import Inventory
+from orrery.run.dashboard.inventory import Inventory
 from orrery.run.simulation import Simulation
 from orrery.scheduler.events import SchedulingDecision
 from orrery.teaching.scenes import manifests

@@ -5,7 +5,7 @@ from watched_cluster import watched
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
-from orrery.run.projections.named_services import addresses_in, services_at
+from orrery.run.facts.traffic.named_services import addresses_in, services_at
 from orrery.run.simulation import Simulation
 from orrery.witness.applications import small_shop
 

@@ -15,9 +15,9 @@ from orrery.cluster import parse
 from orrery.images.addons import documents
 from orrery.kernel import SECOND
 from orrery.records.offers import ActionRequest
-from orrery.run.actions.catalogue import ACTIONS, find_action, offers_for
-from orrery.run.actions.catalogue.subject import ClusterView
-from orrery.run.actions.clicks import Click
+from orrery.run.menus.catalogue import ACTIONS, find_action, offers_for
+from orrery.run.menus.catalogue.subject import ClusterView
+from orrery.run.menus.clicks import Click
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes.terminal import Screen
 from orrery.terminal.terminal import MAX_SINGLE_USE

@@ -15,10 +15,10 @@ from orrery.kernel import MILLISECOND, SECOND, Kernel, TraceEvent
 from orrery.raft.follower import Follower
 from orrery.records.consensus import QuorumRecord, RaftRecord, SafetyRecord, TimerRecord
 from orrery.run.events.vote_reasons import reason_words
-from orrery.run.projections.election_timers import LATE_NS, ElectionTimer
-from orrery.run.projections.etcd_cluster import EtcdClusterView
-from orrery.run.projections.quorum import MemberView, judge
-from orrery.run.projections.safety import Safety
+from orrery.run.facts.etcd.election_timers import LATE_NS, ElectionTimer
+from orrery.run.facts.etcd.members import EtcdClusterView
+from orrery.run.facts.etcd.quorum import MemberView, judge
+from orrery.run.facts.etcd.safety import Safety
 from orrery.run.record_store import RecordStore
 from orrery.run.simulation import Simulation
 

@@ -12,8 +12,8 @@ from orrery.records.events import EventPage
 from orrery.run.events.history import EventHistory, is_quiet
 from orrery.run.events.pages import EventFilter, page
 from orrery.run.events.ring import Arrivals, EventRing
-from orrery.run.projections import watch_requests
-from orrery.run.projections.flows import flow_from_events
+from orrery.run.facts.messages import watch_requests
+from orrery.run.facts.messages.flows import flow_from_events
 
 
 @pytest.fixture(scope="module")

@@ -11,10 +11,10 @@ from orrery.kernel import Kernel
 from orrery.kernel.faults import FAULTS, BadArgument, Fault, Repair, find_fault
 from orrery.records.actions import FaultDefinition
 from orrery.records.machines import FaultRecord
-from orrery.run.actions.fault_definitions import fault_definitions
-from orrery.run.actions.fault_texts import FAULT_TEXTS
-from orrery.run.projections.active_faults import ActiveFaults
+from orrery.run.facts.machines.active_faults import ActiveFaults
+from orrery.run.menus.fault_definitions import fault_definitions
 from orrery.run.record_store import RecordStore
+from orrery.run.words.fault_texts import FAULT_TEXTS
 
 ICONS = (Path(__file__).parents[2] / "frontend/src/parts/icons.ts").read_text()
 
@@ -24,7 +24,7 @@ def missing_parts(name: str) -> list[str]:
     fault, texts = FAULTS[name], FAULT_TEXTS.get(name)
     missing = []
     if texts is None:
-        return ["texts: an entry in run/actions/fault_texts.py"]
+        return ["texts: an entry in run/words/fault_texts.py"]
     if isinstance(fault, Fault) and texts.watch is None:
         missing.append("watch")
     if not re.search(rf"^  '?{texts.icon}'?:", ICONS, re.MULTILINE):

@@ -10,10 +10,10 @@ from orrery.etcd.events import EtcdApplied
 from orrery.kernel import Cause, Kernel, LogLine, packed_list
 from orrery.node.proxy.rules import build_rules
 from orrery.run.events.history import UNPACKED, EventHistory
-from orrery.run.projections.applications import Applications
-from orrery.run.projections.objects import Objects
+from orrery.run.facts.objects.stored import Objects
+from orrery.run.facts.steps.log import StepLog, StoryStep
+from orrery.run.facts.workloads.applications import Applications
 from orrery.run.record_store import RecordStore
-from orrery.run.stories.steps import StepLog, StoryStep
 
 
 def service(name: str, ip: str = "10.96.0.9") -> dict[str, Any]:

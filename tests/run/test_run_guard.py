@@ -16,19 +16,19 @@ from orrery.kernel import DEFAULT_EPOCH_S, MILLISECOND
 from orrery.records.consensus import QuorumRecord
 from orrery.records.flows import Mark
 from orrery.records.frames import Batch
+from orrery.run.diagnosis.stalls.pending_work import PendingWork
 from orrery.run.events.history import EventHistory
+from orrery.run.facts.etcd.consensus import Consensus
+from orrery.run.facts.etcd.election_timers import ElectionTimers
+from orrery.run.facts.etcd.members import EtcdClusterView
+from orrery.run.facts.etcd.quorum import Quorum
+from orrery.run.facts.etcd.timing import TimingAdvice
+from orrery.run.facts.interiors.etcd import EtcdMembers
+from orrery.run.facts.machines.hosts import Machines
+from orrery.run.facts.objects.stored import Objects
+from orrery.run.facts.workloads.pods_and_nodes import Workloads
 from orrery.run.guard import LONGEST_PAUSE, MAX_ERRORS, MAX_TRACEBACKS, ErrorGuard
 from orrery.run.pace.controller import PaceController
-from orrery.run.projections.consensus import Consensus
-from orrery.run.projections.election_timers import ElectionTimers
-from orrery.run.projections.etcd_cluster import EtcdClusterView
-from orrery.run.projections.interiors.etcd import EtcdMembers
-from orrery.run.projections.machines import Machines
-from orrery.run.projections.objects import Objects
-from orrery.run.projections.pending_work import PendingWork
-from orrery.run.projections.quorum import Quorum
-from orrery.run.projections.timing import TimingAdvice
-from orrery.run.projections.workloads import Workloads
 from orrery.run.simulation import Simulation
 from orrery.runner.live_run import LiveRun
 

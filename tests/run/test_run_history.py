@@ -9,10 +9,10 @@ from run_viewer import RunViewer
 from orrery.kernel import SECOND
 from orrery.machinery.resources import DEPLOYMENTS, LEASES, NODES, PODS, REPLICASETS
 from orrery.records.texts import all_text
-from orrery.run.inventory import Inventory, differences, matching, merge_edits
-from orrery.run.object_status import observed, status_rows
-from orrery.run.projections import object_versions as histories
-from orrery.run.projections.object_versions import ObjectTimeline
+from orrery.run.dashboard.inventory import Inventory, differences, matching, merge_edits
+from orrery.run.dashboard.object_status import observed, status_rows
+from orrery.run.facts.objects import versions as histories
+from orrery.run.facts.objects.versions import ObjectTimeline
 
 WEB = kube.workload("Deployment", replicas=2)
 

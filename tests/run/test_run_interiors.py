@@ -34,7 +34,7 @@ from orrery.records.interiors import (
     WritesPart,
 )
 from orrery.records.texts import all_text
-from orrery.run.projections.interiors.pods import detail
+from orrery.run.facts.interiors.pods import detail
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import manifests
 

@@ -7,7 +7,7 @@ from orrery.kernel import MILLISECOND, SECOND, Kernel
 from orrery.node.events import RequestEnded
 from orrery.records.machines import ComponentRecord
 from orrery.records.workloads import LoadRecord, NodeRecord
-from orrery.run.projections.load import RequestLoad
+from orrery.run.facts.traffic.load import RequestLoad
 from orrery.run.record_store import RecordStore
 from orrery.run.simulation import Simulation
 

@@ -11,8 +11,8 @@ from orrery.cluster import default_config
 from orrery.etcd.events import RaftLogChanged
 from orrery.kernel import SECOND, MessageSent, TraceEvent
 from orrery.records.metrics import MetricsReply
+from orrery.run.facts.timeline.time_series import LEVELS, TimeSeries, TimeSeriesSample, percentile_ms
 from orrery.run.simulation import Simulation
-from orrery.run.time_series import LEVELS, TimeSeries, TimeSeriesSample, percentile_ms
 from orrery.teaching.scenes import manifests
 
 

@@ -8,8 +8,8 @@ from terminal_client import fresh
 from orrery.kernel import SECOND
 from orrery.records.moments import MomentRecord
 from orrery.records.texts import all_text
-from orrery.run.projections.moments.log import MOMENTS_KEPT
-from orrery.run.projections.moments.messages import MessageMoments
+from orrery.run.narration.moments.log import MOMENTS_KEPT
+from orrery.run.narration.moments.messages import MessageMoments
 from orrery.scheduler.events import SchedulingDecision
 from orrery.teaching.scenes import manifests
 

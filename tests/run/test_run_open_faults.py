@@ -4,7 +4,7 @@ import pytest
 
 from orrery.cluster import default_config
 from orrery.kernel import DEFAULT_EPOCH_S, SECOND
-from orrery.run.projections.open_faults import OpenFaults
+from orrery.run.facts.machines.open_faults import OpenFaults
 from orrery.runner.live_run import LiveRun
 
 

@@ -6,11 +6,11 @@ from orrery.kernel import SECOND, TraceEvent
 from orrery.records.base import Words
 from orrery.records.scheduling import PlacementRecord, PreemptionRecord
 from orrery.run.events.titles import title
-from orrery.run.projections.decisions import decision_record
-from orrery.run.projections.marks import Marks
-from orrery.run.projections.objects import Objects
-from orrery.run.projections.placements import Placements
-from orrery.run.projections.scheduling import queue_record, scheduler_record
+from orrery.run.facts.objects.stored import Objects
+from orrery.run.facts.scheduling.decisions import decision_record
+from orrery.run.facts.scheduling.placements import Placements
+from orrery.run.facts.scheduling.schedulers import queue_record, scheduler_record
+from orrery.run.facts.timeline.marks import Marks
 from orrery.run.record_store import RecordStore
 from orrery.scheduler.decision import Preemption, PreemptionCandidate, Victim
 from orrery.scheduler.events import (

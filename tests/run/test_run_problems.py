@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from watched_cluster import watched
 
-from orrery.run.projections import stuck
+from orrery.run.diagnosis.stalls import stuck
 
 pytestmark = pytest.mark.integration
 

@@ -8,7 +8,7 @@ from typing import Any
 import kube
 
 from orrery.records.scheduling import DecisionRecord
-from orrery.run.projections.decisions import decision_record
+from orrery.run.facts.scheduling.decisions import decision_record
 from orrery.scheduler import schedule
 from orrery.scheduler.decision import Decision
 from orrery.scheduler.events import SchedulerStarted, SchedulingDecision

@@ -10,7 +10,7 @@ from orrery.kernel import SECOND, MessageSent
 from orrery.records.base import DisplayText, Words
 from orrery.records.sequence import SequenceReply, SequenceStep
 from orrery.run.events.history import EventHistory
-from orrery.run.events.sequence import Sequences
+from orrery.run.narration.sequence import Sequences
 from orrery.run.simulation import Simulation
 
 pytestmark = pytest.mark.integration
@@ -25,7 +25,8 @@ class RunDriver:
     def __init__(self, *documents: dict[str, Any]) -> None:
         self.world = Simulation(7, default_config())
         self.history = EventHistory(self.world.kernel)
-        self.sequences = Sequences(self.world.kernel, self.history, self.world.projections)
+        projections = self.world.projections
+        self.sequences = Sequences(self.world.kernel, self.history, projections.flows, projections.watch_requests)
         self.run(2)
         self.flow = self.world.actions.apply(list(documents))
 

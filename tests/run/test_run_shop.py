@@ -10,8 +10,8 @@ from orrery.cluster import parse
 from orrery.images.addons import documents
 from orrery.kernel import DEFAULT_EPOCH_S
 from orrery.records.offers import ActionRequest
-from orrery.run.actions.catalogue.subject import ClusterView
-from orrery.run.actions.clicks import Click
+from orrery.run.menus.catalogue.subject import ClusterView
+from orrery.run.menus.clicks import Click
 from orrery.runner.demo import begin_with_shop
 from orrery.runner.live_run import LiveRun
 from orrery.runner.run_clock import RunClock

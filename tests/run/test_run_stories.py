@@ -10,10 +10,9 @@ from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.machinery.resources import PODS
 from orrery.records.stories import Story, WaitRecord
+from orrery.run.facts.steps import log as steps
+from orrery.run.narration.stories.flow_story import flow_story, messages_of
 from orrery.run.simulation import Simulation
-from orrery.run.stories import steps
-from orrery.run.stories.flow_story import flow_story, messages_of
-from orrery.run.stories.why import WhyStories
 from orrery.teaching.scenes import manifests, state, terminal
 
 pytestmark = pytest.mark.integration
@@ -54,10 +53,10 @@ class Lab:
 
     def why(self, thing: str, at_ns: int | None = None) -> Story:
         address = thing if ":" in thing else self.address(thing)
-        return WhyStories(self.run.cluster, self.run.projections, at_ns or self.now_ns).about(address)
+        return self.run.projections.why_at(at_ns or self.now_ns).about(address)
 
     def story(self, flow: int) -> Story:
-        return flow_story(self.run.projections.stories.log, self.history, flow, self.now_ns)
+        return flow_story(self.run.projections.steps.log, self.history, flow, self.now_ns)
 
     def countdown(self, address: str) -> WaitRecord | None:
         return self.run.store.records.get(f"wait/{address}")
@@ -248,7 +247,7 @@ def test_a_cause_that_is_no_longer_kept_is_admitted(lab: Lab, monkeypatch: pytes
     log = steps.StepLog()
     log.causes, log.began_ns = lab.history, 0
     monkeypatch.setattr(steps, "STEPS_KEPT", 2)
-    monkeypatch.setattr(lab.run.projections.stories, "log", log)
+    monkeypatch.setattr(lab.run.projections.steps, "log", log)
     event, cause = lab.history.event(lab.apply(manifests.config_map("any"))), None
     for kind in ("cordoned", "uncordoned", "cordoned"):
         cause = log.add(steps.StoryStep(kind, "host:worker-1", "somebody", kind), event, cause)

@@ -9,8 +9,8 @@ import pytest
 from orrery.cluster import default_config
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.raft.timing import RaftTiming
-from orrery.run.projections.etcd_cluster import EtcdClusterView
-from orrery.run.projections.timing import timing_record
+from orrery.run.facts.etcd.members import EtcdClusterView
+from orrery.run.facts.etcd.timing import timing_record
 from orrery.run.simulation import Simulation
 
 MEMBERS = ["cp-1/etcd", "cp-2/etcd", "cp-3/etcd"]

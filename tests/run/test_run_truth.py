@@ -13,7 +13,7 @@ from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.records.machines import OutageRecord, SettingsRecord
 from orrery.records.workloads import NodeRecord, PodRecord
-from orrery.run.projections import settings
+from orrery.run.facts.machines import settings
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import manifests
 

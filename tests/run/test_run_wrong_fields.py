@@ -11,7 +11,6 @@ from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.records.stories import Story
 from orrery.run.simulation import Simulation
-from orrery.run.stories.why import WhyStories
 from orrery.teaching.scenes import manifests, terminal
 
 Document = dict[str, Any]
@@ -197,7 +196,7 @@ class Mistakes(NamedTuple):
     def why(self, document: Document, at_ns: int = 0) -> Story:
         metadata = document["metadata"]
         address = f"object:object/{document['kind'].lower()}s/{metadata['namespace']}/{metadata['name']}"
-        story = WhyStories(self.run.cluster, self.run.projections, at_ns or self.run.kernel.now_ns).about(address)
+        story = self.run.projections.why_at(at_ns or self.run.kernel.now_ns).about(address)
         assert story is not None
         return story
 

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from orrery.run.actions.catalogue.subject import ClusterView
+from orrery.run.menus.catalogue.subject import ClusterView
 
 
 class Case(NamedTuple):

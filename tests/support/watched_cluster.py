@@ -5,7 +5,6 @@ from apart import booted
 from terminal_client import Simulation, TerminalClient
 
 from orrery.cluster import parse
-from orrery.run.stories.why import WhyStories
 from orrery.witness.applications import small_shop
 
 CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 3}"
@@ -54,7 +53,7 @@ class WatchedCluster(TerminalClient):
 
     def why(self, address):
         run = self.simulation
-        story = WhyStories(run.cluster, run.projections, run.kernel.now_ns).about(
+        story = run.projections.why_at(run.kernel.now_ns).about(
             address.replace("downtime/", "downtime:")
         )
         return [_english(story.title), *(f"{_english(line.actor)} {_english(line.text)}" for line in story.lines)]

@@ -13,8 +13,8 @@ from orrery.machinery.resources import Resource, by_kind
 from orrery.machinery.wire import ApiResponse
 from orrery.records.objects import ConflictView, TryResult
 from orrery.run.actions.user_actions import ResponseHandler
-from orrery.run.inventory import Inventory, as_yaml, differences, merge_edits
-from orrery.run.projections.object_versions import ObjectTimeline
+from orrery.run.dashboard.inventory import Inventory, as_yaml, differences, merge_edits
+from orrery.run.facts.objects.versions import ObjectTimeline
 from orrery.runner.live_run import LiveRun
 from orrery.runner.promises import Promise
 

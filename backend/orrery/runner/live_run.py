@@ -16,8 +16,8 @@ from orrery.kernel import Input, Process, localized
 from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.records.frames import RecordSnapshot
 from orrery.records.time import ControlRequest, Pace, RunInfo
-from orrery.run.actions.clicks import Click
 from orrery.run.documents import RunDocument
+from orrery.run.menus.clicks import Click
 from orrery.run.pace.controller import PaceController
 from orrery.run.pace.patience import Patience
 from orrery.run.simulation import Simulation

@@ -5,7 +5,7 @@ from itertools import pairwise
 
 from orrery.kernel import SECOND
 from orrery.records.scenes import SceneFocus
-from orrery.run.projections.hops import API, ETCD, SCHEDULER
+from orrery.run.facts.messages.hops import API, ETCD, SCHEDULER
 from orrery.runner.api.details import Json
 
 NEAR_NS = 2 * SECOND  # so near to a moment, the pace's own slow motion is left out

@@ -9,7 +9,7 @@ from orrery.records.availability import ConsequenceRecord, DowntimeRecord
 from orrery.records.machines import OutageRecord
 from orrery.records.stories import WaitRecord
 from orrery.records.workloads import NodeRecord, PodRecord
-from orrery.run.projections.downtime import NO_BREAK_NS
+from orrery.run.diagnosis.services.downtime import NO_BREAK_NS
 from orrery.simtest.outcome import BrokenInvariant
 from orrery.witness.applications import NAMESPACE
 from orrery.witness.requests import EVERY_NS, WitnessedRequest

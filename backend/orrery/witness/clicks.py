@@ -3,9 +3,9 @@
 from contextlib import suppress
 
 from orrery.records.offers import ActionRequest
-from orrery.run.actions.catalogue import ACTIONS
-from orrery.run.actions.catalogue.subject import DELETED_SERVICE, ClusterView
-from orrery.run.actions.clicks import Click
+from orrery.run.menus.catalogue import ACTIONS
+from orrery.run.menus.catalogue.subject import DELETED_SERVICE, ClusterView
+from orrery.run.menus.clicks import Click
 from orrery.run.simulation import Simulation
 
 # An action, and the one that follows it in the place of a repair.

@@ -9,7 +9,7 @@ from orrery.kernel import SECOND, RandomStream
 from orrery.kernel.faults import BadArgument, ContainerFault, undo_of
 from orrery.machinery.objects import is_deleting
 from orrery.machinery.resources import PODS
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.run.simulation import Simulation
 from orrery.run.trials.failures import TrialFailure
 from orrery.simtest.script import ScriptedFault

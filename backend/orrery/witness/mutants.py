@@ -3,8 +3,8 @@
 from typing import Any
 
 from orrery.node.traffic.forecast import Daemons
-from orrery.run.diagnosis.origins import Origins
-from orrery.run.projections.reach.services import ServiceReach
+from orrery.run.diagnosis.faults.origins import Origins
+from orrery.run.facts.reach.services import ServiceReach
 from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 
 

@@ -7,8 +7,8 @@ from orrery.kernel import SECOND
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import DEPLOYMENTS
 from orrery.records.availability import ConsequenceRecord, Improvement
-from orrery.run.diagnosis.causes import is_known
-from orrery.run.projections.downtime import NO_BREAK_NS, Downtime
+from orrery.run.diagnosis.causes.cause import is_known
+from orrery.run.diagnosis.services.downtime import NO_BREAK_NS, Downtime
 from orrery.simtest.outcome import BrokenInvariant, MinimalFailure, SeedOutcome, minimal_failure
 from orrery.simtest.script import ScriptedFault
 from orrery.witness.applications import NAMESPACE

@@ -18,7 +18,7 @@ from orrery.check.phrases import failure_text
 from orrery.check.report import CheckFinding, ServiceRow
 from orrery.kernel import localized
 from orrery.machinery.objects import Object, controller_of, dig, namespace_of
-from orrery.run.projections.named_services import MEMBER_OF
+from orrery.run.facts.traffic.named_services import MEMBER_OF
 from orrery.run.trials.actions import key_with_kind
 from orrery.run.trials.layout import ClusterLayout, PlacedWorkload
 from orrery.run.trials.services import PlacedService

@@ -9,7 +9,7 @@ from orrery.check.input.pod_specs import spec_path
 from orrery.check.phrases import few, short_name
 from orrery.kernel import localized
 from orrery.machinery.objects import annotations_of, dig, namespace_of
-from orrery.run.projections.named_services import addresses_in, member_at, services_at
+from orrery.run.facts.traffic.named_services import addresses_in, member_at, services_at
 from orrery.run.trials.layout import ClusterLayout
 from orrery.run.trials.services import LEAST_READY, PlacedService
 

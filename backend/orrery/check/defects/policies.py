@@ -19,7 +19,7 @@ from orrery.kernel import localized
 from orrery.machinery.kinds.jobs import JOB_NAME, OLD_JOB_NAME
 from orrery.machinery.objects import Object, dig, labels_of, name_of, namespace_of
 from orrery.node.policies.rules import Direction, IsolationPolicy, NewConnection, PeerRule, PolicyPeer
-from orrery.run.projections.named_services import services_at
+from orrery.run.facts.traffic.named_services import services_at
 from orrery.run.trials.actions import key_with_kind
 from orrery.run.trials.layout import ClusterLayout
 from orrery.run.trials.services import PlacedService, ServiceClient

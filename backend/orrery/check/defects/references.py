@@ -13,7 +13,7 @@ from orrery.check.input.storage import claims_named_by
 from orrery.kernel import localized
 from orrery.machinery.objects import Object, dig, key_of, name_of, namespace_of, uid_of
 from orrery.run.diagnosis.blockages.blockage import with_existing
-from orrery.run.projections.named_services import (
+from orrery.run.facts.traffic.named_services import (
     NamedAddress,
     addresses_in,
     expanded_settings,

@@ -9,7 +9,7 @@ from orrery.machinery.objects import dig
 from orrery.machinery.workloads import sysctls
 from orrery.machinery.workloads.image_references import split_tag
 from orrery.node.kubelet.containers.environment import referenced
-from orrery.run.projections.named_services import MOST_TEXT
+from orrery.run.facts.traffic.named_services import MOST_TEXT
 
 LEAST_MEMORY, LEAST_JVM_MEMORY = 8 << 20, 128 << 20
 LEAST_MILLICPU, LEAST_JVM_MILLICPU = 10, 250

@@ -10,7 +10,7 @@ from orrery.machinery.objects import Object, controller_of, dig, labels_of, name
 from orrery.machinery.resources import by_kind
 from orrery.machinery.workloads.image_references import split_tag
 from orrery.machinery.workloads.references import CONFIG_MAP, config_references
-from orrery.run.projections.named_services import MOST_TEXT, addresses_in, services_at, variable_texts
+from orrery.run.facts.traffic.named_services import MOST_TEXT, addresses_in, services_at, variable_texts
 
 LOOPBACK = ("127.0.0.1", "localhost", "::1")
 

@@ -18,7 +18,7 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig
 from orrery.machinery.workloads.commands import hook_sleep_s
 from orrery.machinery.workloads.own_data import names_a_database
-from orrery.run.projections.named_services import MOST_TEXT, addresses_in
+from orrery.run.facts.traffic.named_services import MOST_TEXT, addresses_in
 from orrery.userland.shell.lookup import SHELLS
 
 SHORTEST_GRACE_S, DEFAULT_GRACE_S, LONGEST_GRACE_S = 5, 30, 900

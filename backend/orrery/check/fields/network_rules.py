@@ -13,7 +13,7 @@ from orrery.check.fields.context import (
 )
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, key_of
-from orrery.run.projections.named_services import addresses_in, services_at
+from orrery.run.facts.traffic.named_services import addresses_in, services_at
 
 NODE_PORTS = range(30_000, 32_768)
 _LOOPBACK_SETTING = re.compile(

@@ -7,8 +7,8 @@ from orrery.check.input.pod_specs import selects, template_of
 from orrery.check.input.secrets import values_of
 from orrery.check.input.settings import CheckSettings
 from orrery.machinery.objects import Document, Object, annotations_of, key_of, name_of, namespace_of
-from orrery.run.projections.named_services import addresses_in, services_at, stores_among
-from orrery.run.projections.reach.service import NEEDS, NEEDS_NOT
+from orrery.run.facts.reach.service import NEEDS, NEEDS_NOT
+from orrery.run.facts.traffic.named_services import addresses_in, services_at, stores_among
 from orrery.run.trials.services import LEAST_READY
 
 

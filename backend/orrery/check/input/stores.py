@@ -11,7 +11,7 @@ from orrery.check.phrases import few
 from orrery.kernel import localized
 from orrery.machinery.objects import Document, Object, annotations_of, dig, key_of, labels_of, name_of, namespace_of
 from orrery.machinery.workloads.commands import command_line
-from orrery.run.projections.named_services import MEMBER_OF
+from orrery.run.facts.traffic.named_services import MEMBER_OF
 from orrery.run.trials.actions import key_with_kind
 from orrery.run.trials.services import LEAST_READY, MEMBER_LABELS
 

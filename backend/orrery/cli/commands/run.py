@@ -27,7 +27,7 @@ def _list_faults(context: click.Context, _: click.Parameter, wanted: bool) -> No
     """Prints every fault and repair with its arguments, and ends."""
     if not wanted:
         return
-    from orrery.run.actions.fault_definitions import fault_definitions
+    from orrery.run.menus.fault_definitions import fault_definitions
 
     for fault in fault_definitions():
         subject = " – ".join(argument.name.upper() for argument in fault.arguments if argument.kind in NAMES)

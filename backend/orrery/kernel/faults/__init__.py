@@ -15,7 +15,7 @@ repairs      what repairs several faults at once
 catalog      all by name
 injector     applies them
 
-To add one, write it in the file of its target. Its texts in both languages stand in `orrery.run.actions.fault_texts`.
+To add one, write it in the file of its target. Its texts in both languages stand in `orrery.run.words.fault_texts`.
 """
 
 from orrery.kernel.faults.arguments import Argument, BadArgument, Share, Time

@@ -18,7 +18,7 @@ from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError, is_watch
 from orrery.records.actions import ApplyResult
 from orrery.run.actions.apply import apply_document, define_image, failed
 from orrery.run.actions.chaos import Chaos
-from orrery.run.inventory import unknown_resource
+from orrery.run.words.names import unknown_resource
 from orrery.terminal.kubectl.kinds import KnownKinds, named
 
 ADMIN = "kubernetes-admin"

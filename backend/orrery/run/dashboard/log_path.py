@@ -14,9 +14,9 @@ from orrery.machinery.pki.authority import cluster_authority
 from orrery.node.containerd.log import Log
 from orrery.node.kubelet.api.server import PORT, ContainerTarget
 from orrery.node.kubelet.kubelet import Kubelet
-from orrery.run.diagnosis.causes import OutageCause
-from orrery.run.diagnosis.control_plane import API_SERVER, KUBELET
-from orrery.run.diagnosis.sentences import with_causes
+from orrery.run.diagnosis.causes.cause import OutageCause
+from orrery.run.diagnosis.causes.sentences import with_causes
+from orrery.run.diagnosis.faults.control_plane import API_SERVER, KUBELET
 from orrery.run.simulation import CLIENT, Simulation
 
 NO_PREVIOUS = localized(

@@ -14,8 +14,8 @@ from orrery.node.kubelet.view import container_status
 from orrery.records.objects import PodLogFailure, PodLogLine, PodLogs
 from orrery.records.texts import localize
 from orrery.run.dashboard.health import WORST_FIRST
+from orrery.run.dashboard.inventory import Inventory
 from orrery.run.dashboard.log_path import NO_PREVIOUS, NOT_STARTED, LogPath, NoLog
-from orrery.run.inventory import Inventory
 from orrery.run.simulation import Simulation
 from orrery.terminal.kubectl.errors import Failure
 from orrery.terminal.kubectl.verbs.logs import check_container, container_names, main_container

@@ -9,6 +9,5 @@ message_layers  a message by protocol layer
 flow_titles     the title of a flow, parsed for translation
 vote_reasons    why a member granted or refused its vote
 pages           events as a list in pages, with filters
-sequence        a flow as a sequence diagram
 pod_creation    the lecture's sixteen messages, from a request to a running container
 """

@@ -73,7 +73,7 @@ from orrery.records.texts import localize
 from orrery.run.events.addon_titles import ADDON_TITLES
 from orrery.run.events.cloud_titles import CLOUD_TITLES
 from orrery.run.events.etcd_titles import ETCD_TITLES, Parts, some, watch_title
-from orrery.run.events.state_words import CREATED
+from orrery.run.words.states import CREATED
 from orrery.scheduler.events import (
     BindingEnded,
     BindingPhase,

@@ -9,7 +9,7 @@ from orrery.etcd.events import EtcdApplied
 from orrery.kernel.randomness import NAME_ALPHABET
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import EVENTS, LEASES, PERSISTENTVOLUMES, PODS, SERVICES, Resource
-from orrery.run.projections.objects import Objects, Stored
+from orrery.run.facts.objects.stored import Objects, Stored
 
 MOST_REMEMBERED = 2_000  # of families, and of the names of deleted objects
 SHORTEST_ID = 8  # characters of a container's id by which it is found

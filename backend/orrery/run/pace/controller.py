@@ -11,7 +11,7 @@ for a node takes COUNTDOWN_S.
 Without viewers, time passes at least in real time, so that real clients are answered at once. With viewers, the request
 of a client is shown at an increasing speed, so that it is answered before the client has waited too long.
 
-The Overview plays moments from the recording (`projections/moments`). While all viewers show it, time does not slow
+The Overview plays moments from the recording (`narration/moments`). While all viewers show it, time does not slow
 down for a request or for a client that waits.
 
 The clock cannot fall behind without limit: in W seconds without a pause at least (W - MAX_BEHIND_S) / CATCH_UP virtual
@@ -29,12 +29,12 @@ from orrery.apiserver.events import RequestAudited
 from orrery.kernel import SECOND, FlowStarted, Kernel, MessageDropped, MessageReceived, MessageSent, TraceEvent
 from orrery.records.scenes import SceneRecord
 from orrery.records.time import Pace, PlaybackSegment
+from orrery.run.facts.steps.log import StoryStep
 from orrery.run.pace.patience import PATIENCE_S, Patience
 from orrery.run.pace.retries import Retries
 from orrery.run.pace.story_pace import STORY_HOP_S, StoryPace
 from orrery.run.projections import Projections
 from orrery.run.record_store import RecordStore
-from orrery.run.stories.steps import StoryStep
 
 Mode = Literal["cinematic", "real-time", "fastest"]
 StepKind = Literal["event", "message", "milestone"]
@@ -99,7 +99,7 @@ class PaceController:
         self._retries = Retries()
         self._story = StoryPace()
         self._request_without_api = 0  # the latest such flow: a command for etcd, a request to a Service
-        self._steps = projections.stories.log
+        self._steps = projections.steps.log
         self._behind_s = 0.0  # seconds of slow motion that virtual time has not made up for
         self._catch_up = CATCH_UP
         self._goal: StepKind | None = None

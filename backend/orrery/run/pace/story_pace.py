@@ -6,8 +6,8 @@ once.
 """
 
 from orrery.kernel import MessageSent
-from orrery.run.stories.flow_story import group_of
-from orrery.run.stories.steps import StoryStep
+from orrery.run.facts.steps.log import StoryStep
+from orrery.run.narration.stories.flow_story import group_of
 
 LINGER_S = 1.2
 STORY_HOP_S = 0.3

@@ -1,8 +1,8 @@
-"""Projections turn trace events into records for the page.
+"""Connects the projections of `facts`, `diagnosis` and `narration` to the trace and to one another.
 
-One file a part of the cluster. To add a projection, write a class with `handlers` (a function for each type of event
-that it needs) and one line in `Projections`. Projections only read: they never change what is simulated, and an error
-in one does not reach it (`orrery.run.guard`).
+A projection turns trace events into records for the page. To add one, write a class with `handlers` (a function for
+each type of event that it needs) and one line in `Projections`. Projections only read: they never change what is
+simulated. An error in one is caught by `orrery.run.guard`, and `rebuilding` restores its records.
 """
 
 from collections.abc import Callable
@@ -22,52 +22,54 @@ from orrery.etcd.events import (
     VotesCounted,
 )
 from orrery.kernel import TraceEvent
-from orrery.run.diagnosis.control_plane import ControlPlane
-from orrery.run.diagnosis.machines import MachineFaults
-from orrery.run.diagnosis.origins import Origins
+from orrery.run.diagnosis.faults.control_plane import ControlPlane
+from orrery.run.diagnosis.faults.machines import MachineFaults
+from orrery.run.diagnosis.faults.origins import Origins
+from orrery.run.diagnosis.services.availability import Availability
+from orrery.run.diagnosis.stalls.outages import Outages
+from orrery.run.diagnosis.stalls.pending_work import PendingWork
+from orrery.run.diagnosis.stalls.stuck import StuckObjects
+from orrery.run.diagnosis.stalls.waits import RunningWaits
+from orrery.run.facts.etcd.activity import EtcdActivity
+from orrery.run.facts.etcd.consensus import Consensus
+from orrery.run.facts.etcd.election_timers import ElectionTimers
+from orrery.run.facts.etcd.members import EtcdClusterView, standby_members
+from orrery.run.facts.etcd.quorum import Quorum
+from orrery.run.facts.etcd.safety import Safety
+from orrery.run.facts.etcd.timing import TimingAdvice
+from orrery.run.facts.etcd.waiting_writes import WaitingWrites
+from orrery.run.facts.handlers import handlers_of
+from orrery.run.facts.interiors import Interiors
+from orrery.run.facts.machines.active_faults import ActiveFaults
+from orrery.run.facts.machines.deleted_machines import DeletedMachines
+from orrery.run.facts.machines.hosts import Machines
+from orrery.run.facts.machines.settings import settings_of
+from orrery.run.facts.messages.flows import Flows
+from orrery.run.facts.messages.hops import Hops
+from orrery.run.facts.messages.standing_watches import StandingWatches
+from orrery.run.facts.messages.watch_requests import WatchRequests
+from orrery.run.facts.objects.observations import Observations
+from orrery.run.facts.objects.versions import ObjectVersions
+from orrery.run.facts.reach.services import ServiceReach
+from orrery.run.facts.scheduling.schedulers import Scheduling
+from orrery.run.facts.steps.recorder import StepRecorder
+from orrery.run.facts.timeline.component_logs import ComponentLogs
+from orrery.run.facts.timeline.marks import Marks
+from orrery.run.facts.timeline.metrics import MetricSamples
+from orrery.run.facts.timeline.recent_events import RecentEvents
+from orrery.run.facts.traffic.dependencies import Dependencies
+from orrery.run.facts.traffic.load import RequestLoad
+from orrery.run.facts.traffic.ways import Traffic
+from orrery.run.facts.workloads.applications import Applications
+from orrery.run.facts.workloads.pods_and_nodes import Workloads
 from orrery.run.guard import part_of
-from orrery.run.projections.active_faults import ActiveFaults
-from orrery.run.projections.applications import Applications
-from orrery.run.projections.availability import Availability
-from orrery.run.projections.component_logs import ComponentLogs
-from orrery.run.projections.consensus import Consensus
-from orrery.run.projections.consequences import Consequences
-from orrery.run.projections.deleted_machines import DeletedMachines
-from orrery.run.projections.dependencies import Dependencies
-from orrery.run.projections.election_timers import ElectionTimers
-from orrery.run.projections.etcd_activity import EtcdActivity
-from orrery.run.projections.etcd_cluster import EtcdClusterView, standby_members
-from orrery.run.projections.flows import Flows
-from orrery.run.projections.handlers import handlers_of
-from orrery.run.projections.hops import Hops
-from orrery.run.projections.interiors import Interiors
-from orrery.run.projections.load import RequestLoad
-from orrery.run.projections.machines import Machines
-from orrery.run.projections.marks import Marks
-from orrery.run.projections.metrics import MetricSamples
-from orrery.run.projections.moments import Moments
-from orrery.run.projections.object_versions import ObjectVersions
-from orrery.run.projections.observations import Observations
-from orrery.run.projections.outages import Outages
-from orrery.run.projections.pending_work import PendingWork
-from orrery.run.projections.problems import Problems
-from orrery.run.projections.quorum import Quorum
-from orrery.run.projections.reach.services import ServiceReach
+from orrery.run.narration.moments import Moments
+from orrery.run.narration.stories.progress import StoryProgress
+from orrery.run.narration.summaries.consequences import Consequences
+from orrery.run.narration.summaries.problems import Problems
+from orrery.run.narration.why.answers import WhyStories
 from orrery.run.projections.rebuilding import GuardedObjects, Rebuilding
-from orrery.run.projections.recent_events import RecentEvents
-from orrery.run.projections.safety import Safety
-from orrery.run.projections.scheduling import Scheduling
-from orrery.run.projections.settings import settings_of
-from orrery.run.projections.standing_watches import StandingWatches
-from orrery.run.projections.stuck import StuckObjects
-from orrery.run.projections.timing import TimingAdvice
-from orrery.run.projections.traffic import Traffic
-from orrery.run.projections.waiting_writes import WaitingWrites
-from orrery.run.projections.waits import RunningWaits
-from orrery.run.projections.watch_requests import WatchRequests
-from orrery.run.projections.workloads import Workloads
 from orrery.run.record_store import RecordStore
-from orrery.run.stories.recorder import StoryRecorder
 
 # A second, standby etcd is shown only inside its own members: these events of it say nothing about the cluster's etcd.
 OF_ONE_ETCD: tuple[type[TraceEvent], ...] = (
@@ -82,6 +84,7 @@ class Projections:
 
     def __init__(self, store: RecordStore, cluster: Cluster) -> None:
         self._store = store
+        self._cluster = cluster
         kernel = cluster.kernel
         store.clock = lambda: kernel.now_ns
         self._rebuilding = Rebuilding(store, cluster)
@@ -122,8 +125,9 @@ class Projections:
         self.recent = self._add(RecentEvents)
         self.etcd_activity = self._add(EtcdActivity)
         self.marks = self._add(Marks, store, self.objects)
-        self.stories = self._add(StoryRecorder, store, cluster, self.objects)
-        stuck = self._add(StuckObjects, cluster, self.objects, faults, plane, self.stories.log)
+        self.steps = self._add(StepRecorder, cluster, self.objects)
+        self._add(StoryProgress, store, self.steps.log)
+        stuck = self._add(StuckObjects, cluster, self.objects, faults, plane, self.steps.log)
         self._add(Problems, store, self.availability, self.outages, stuck)
         self.waits = self._add(RunningWaits, store, cluster, self.objects, plane)
         self.pending_work = self._add(PendingWork, self.objects, self.consensus, plane)
@@ -145,6 +149,12 @@ class Projections:
         self.moments.forget()
         self.machines.show_all()
         self._store.begin()
+
+    def why_at(self, at_ns: int) -> WhyStories:
+        """Returns the answers of *Why?* for one instant."""
+        return WhyStories(
+            self._cluster, self.objects, self.object_versions, self.steps.log, self.availability, self.outages, at_ns
+        )
 
     def repeat_began(self, until_ns: int) -> None:
         """No event reports that "Try again" begins to repeat faults."""

@@ -22,19 +22,19 @@ from orrery.etcd.member import EtcdMember
 from orrery.etcd.requests.kv import FROM_KEY, KeyValue, Range, printable
 from orrery.etcd.requests.log import summary
 from orrery.kernel import TraceEvent
+from orrery.run.diagnosis.stalls.pending_work import PendingWork
+from orrery.run.facts.etcd.consensus import LOG_SHOWN, Consensus
+from orrery.run.facts.etcd.election_timers import ElectionTimers
+from orrery.run.facts.etcd.members import EtcdClusterView, standby_members
+from orrery.run.facts.etcd.timing import TimingAdvice
+from orrery.run.facts.handlers import handlers_of
+from orrery.run.facts.interiors import Interiors
+from orrery.run.facts.interiors.etcd import EtcdMembers
+from orrery.run.facts.machines.active_faults import ActiveFaults
+from orrery.run.facts.machines.hosts import Machines
+from orrery.run.facts.objects.stored import Objects, Stored, Watcher, resource_of
+from orrery.run.facts.workloads.pods_and_nodes import Workloads
 from orrery.run.guard import ErrorGuard, part_of
-from orrery.run.projections.active_faults import ActiveFaults
-from orrery.run.projections.consensus import LOG_SHOWN, Consensus
-from orrery.run.projections.election_timers import ElectionTimers
-from orrery.run.projections.etcd_cluster import EtcdClusterView, standby_members
-from orrery.run.projections.handlers import handlers_of
-from orrery.run.projections.interiors import Interiors
-from orrery.run.projections.interiors.etcd import EtcdMembers
-from orrery.run.projections.machines import Machines
-from orrery.run.projections.objects import Objects, Stored, Watcher, resource_of
-from orrery.run.projections.pending_work import PendingWork
-from orrery.run.projections.timing import TimingAdvice
-from orrery.run.projections.workloads import Workloads
 from orrery.run.record_store import RecordStore
 
 P = TypeVar("P")

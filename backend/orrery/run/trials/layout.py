@@ -40,12 +40,12 @@ from orrery.node.containerd.running import Running
 from orrery.node.policies.rules import IsolationPolicy, parse_policy
 from orrery.run.diagnosis.blockages.blockage import Blockage
 from orrery.run.diagnosis.blockages.evidence import PresentEvidence
-from orrery.run.diagnosis.blockages.open_ports import running_in
 from orrery.run.diagnosis.blockages.pods import of_pod
 from orrery.run.diagnosis.blockages.workloads import MOST_PODS, in_template, of_refusal
-from orrery.run.projections.objects import Objects
-from orrery.run.projections.reach.services import ServiceReach
-from orrery.run.stories.settings import statuses
+from orrery.run.facts.objects.stored import Objects
+from orrery.run.facts.reach.services import ServiceReach
+from orrery.run.facts.workloads.open_ports import running_in
+from orrery.run.facts.workloads.status import statuses
 from orrery.run.trials.actions import key_with_kind
 from orrery.run.trials.pods import WorkloadPod, WorkloadPods
 from orrery.run.trials.services import PlacedService, placed_services

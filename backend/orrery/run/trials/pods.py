@@ -15,7 +15,7 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.machinery.resources import EVENTS, PODS, by_kind
-from orrery.run.projections.objects import Objects, Stored, top_owner
+from orrery.run.facts.objects.stored import Objects, Stored, top_owner
 from orrery.run.trials.actions import key_with_kind
 from orrery.run.trials.outcome import PodStep, PodStepKind
 

@@ -11,12 +11,12 @@ from orrery.node.containerd.running import Running
 from orrery.run.diagnosis.blockages import services as blockages
 from orrery.run.diagnosis.blockages.blockage import Blockage
 from orrery.run.diagnosis.blockages.evidence import Evidence
-from orrery.run.projections.dependencies import ServiceNeed, behind_alias, need_by_name
-from orrery.run.projections.objects import Objects
-from orrery.run.projections.reach.callers import Caller
-from orrery.run.projections.reach.endpoints import ListedEndpoint
-from orrery.run.projections.reach.service import ReachedService
-from orrery.run.projections.reach.services import ServiceReach
+from orrery.run.facts.objects.stored import Objects
+from orrery.run.facts.reach.callers import Caller
+from orrery.run.facts.reach.endpoints import ListedEndpoint
+from orrery.run.facts.reach.service import ReachedService
+from orrery.run.facts.reach.services import ServiceReach
+from orrery.run.facts.traffic.dependencies import ServiceNeed, behind_alias, need_by_name
 from orrery.run.trials.pods import WorkloadPods
 
 LEAST_READY = "orrery.dev/least-ready"  # an annotation: with fewer working Pods, the Service is down

@@ -8,8 +8,8 @@ from orrery.kernel import SECOND
 from orrery.machinery.objects import Object, uid_of
 from orrery.machinery.workloads.commands import command_line, has_opaque_prestop
 from orrery.node.containerd.running import Running
-from orrery.run.diagnosis.blockages.open_ports import running_in
-from orrery.run.projections.named_services import addresses_in, variable_texts
+from orrery.run.facts.traffic.named_services import addresses_in, variable_texts
+from orrery.run.facts.workloads.open_ports import running_in
 from orrery.run.trials.outcome import Gap, OutageStretch
 from orrery.run.trials.pods import WorkloadPod
 from orrery.run.trials.services import PlacedService

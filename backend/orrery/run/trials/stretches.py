@@ -11,7 +11,7 @@ from typing import NamedTuple
 from orrery.cluster import Cluster
 from orrery.kernel import SECOND, Kernel
 from orrery.node.events import ContainerChanged
-from orrery.run.projections.reach.services import ServiceReach
+from orrery.run.facts.reach.services import ServiceReach
 from orrery.run.trials.outcome import Gap, OutageStretch
 from orrery.run.trials.pods import WorkloadPods
 from orrery.run.trials.services import PlacedService, serving, stranded_nodes

@@ -13,9 +13,9 @@ from orrery.node.events import ContainerChanged
 from orrery.run.diagnosis.blockages.evidence import PresentEvidence
 from orrery.run.diagnosis.blockages.pods import of_pod
 from orrery.run.diagnosis.blockages.workloads import of_refusal
-from orrery.run.projections.dependencies import Dependencies
-from orrery.run.projections.objects import Objects, Stored
-from orrery.run.projections.reach.services import ServiceReach
+from orrery.run.facts.objects.stored import Objects, Stored
+from orrery.run.facts.reach.services import ServiceReach
+from orrery.run.facts.traffic.dependencies import Dependencies
 from orrery.run.record_store import RecordStore
 from orrery.run.trials.actions import TrialActions, key_with_kind
 from orrery.run.trials.failures import TrialFailure

@@ -6,7 +6,7 @@ from pydantic import Field
 
 from orrery.kernel import localized
 from orrery.records.event_details import EventView, FlowReply
-from orrery.run.projections.flows import flow_from_events
+from orrery.run.facts.messages.flows import flow_from_events
 from orrery.runner.api.aids import need_shown, need_shown_flow, shown_from_ns
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import Refusal, unknown_flow

@@ -21,7 +21,7 @@ from orrery.kernel import localized
 from orrery.kernel.localized import error_message
 from orrery.machinery.objects import name_of
 from orrery.records.scheduling import ExplainedPod, ExplainReply
-from orrery.run.projections.decisions import explained_pod
+from orrery.run.facts.scheduling.decisions import explained_pod
 from orrery.runner.refusals import HttpReply, Refusal
 from orrery.runner.routes import Routes
 from orrery.scheduler.explainer.cluster import ObjectError, read_cluster

@@ -10,7 +10,7 @@ from orrery.kernel import LogLine, TraceEvent
 from orrery.records.events import LogPage, LogRow
 from orrery.records.texts import all_text
 from orrery.run.events.titles import title
-from orrery.run.projections.component_logs import ComponentLogs
+from orrery.run.facts.timeline.component_logs import ComponentLogs
 from orrery.runner.api.aids import shown_from_ns
 from orrery.runner.live_run import LiveRun
 from orrery.runner.routes import Routes

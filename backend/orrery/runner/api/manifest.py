@@ -8,7 +8,7 @@ from orrery.machinery.apply.client_apply import LAST_APPLIED
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import RESOURCES
 from orrery.records.objects import ManifestReply
-from orrery.run.inventory import Inventory, as_yaml
+from orrery.run.dashboard.inventory import Inventory, as_yaml
 from orrery.runner.api.aids import shown_instant
 from orrery.runner.live_run import LiveRun
 from orrery.runner.routes import Routes

@@ -19,12 +19,13 @@ from orrery.records.objects import (
     TryReply,
     TryRequest,
 )
+from orrery.run.dashboard.inventory import Inventory, as_yaml, matching
+from orrery.run.dashboard.object_status import observed, status_rows
 from orrery.run.dashboard.pod_logs import LogQuery, PodLogReader
 from orrery.run.dashboard.relatives import Ownership
 from orrery.run.dashboard.rollouts import rollout_of
-from orrery.run.inventory import Inventory, as_yaml, matching, unknown_resource
-from orrery.run.object_status import observed, status_rows
-from orrery.run.projections.object_versions import ObjectTimeline
+from orrery.run.facts.objects.versions import ObjectTimeline
+from orrery.run.words.names import unknown_resource
 from orrery.runner.api.aids import need_aid, need_shown, shown_from_ns, shown_instant
 from orrery.runner.dry_run import try_documents
 from orrery.runner.live_run import LiveRun

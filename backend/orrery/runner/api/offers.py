@@ -6,9 +6,9 @@ from pydantic import Field
 
 from orrery.kernel import localized
 from orrery.records.offers import ActionProgress, ActionRequest, OfferGroup
-from orrery.run.actions.catalogue import find_action, offers_for
-from orrery.run.actions.catalogue.subject import ClusterView
-from orrery.run.actions.clicks import Click
+from orrery.run.menus.catalogue import find_action, offers_for
+from orrery.run.menus.catalogue.subject import ClusterView
+from orrery.run.menus.clicks import Click
 from orrery.runner.api.aids import shown_instant
 from orrery.runner.api.objects import Instant, inventory_of
 from orrery.runner.live_run import LiveRun

@@ -53,8 +53,8 @@ from orrery.records.rights import (
     Subject,
 )
 from orrery.run.actions.user_actions import ResponseHandler
-from orrery.run.inventory import as_yaml
-from orrery.run.projections.stored_policy import StoredPolicy
+from orrery.run.dashboard.inventory import as_yaml
+from orrery.run.facts.objects.stored_policy import StoredPolicy
 from orrery.runner.api.example_objects import PATCH_EXAMPLE, example_of
 from orrery.runner.live_run import LiveRun
 from orrery.runner.promises import Promise

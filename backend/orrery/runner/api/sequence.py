@@ -6,7 +6,7 @@ from weakref import WeakKeyDictionary
 from pydantic import Field
 
 from orrery.records.sequence import SequenceReply
-from orrery.run.events.sequence import Sequences
+from orrery.run.narration.sequence import Sequences
 from orrery.runner.api.aids import need_shown_flow
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import unknown_flow
@@ -24,7 +24,8 @@ def sequence(flow: int, live_run: LiveRun, after: Annotated[int, Field(ge=0)] = 
     need_shown_flow(live_run, flow)
     sequences = known.get(live_run)
     if sequences is None:
-        sequences = known[live_run] = Sequences(live_run.kernel, live_run.history, live_run.projections)
+        flows, watches = live_run.projections.flows, live_run.projections.watch_requests
+        sequences = known[live_run] = Sequences(live_run.kernel, live_run.history, flows, watches)
     try:
         return sequences.reply(flow, after)
     except KeyError:

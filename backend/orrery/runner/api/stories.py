@@ -7,8 +7,7 @@ from pydantic import Field
 from orrery.kernel import localized
 from orrery.records.event_details import EventBrief
 from orrery.records.stories import Story
-from orrery.run.stories.flow_story import flow_story, messages_of
-from orrery.run.stories.why import WhyStories
+from orrery.run.narration.stories.flow_story import flow_story, messages_of
 from orrery.runner.api.aids import need_aid
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import Refusal, unknown_flow
@@ -23,7 +22,7 @@ routes = Routes()
 def story_of_flow(number: int, live_run: LiveRun, at_ns: Instant = None) -> Story:
     """The story of a flow, up to an instant or up to now."""
     need_aid(live_run, "why")
-    story = flow_story(live_run.projections.stories.log, live_run.history, number, _instant(live_run, at_ns))
+    story = flow_story(live_run.projections.steps.log, live_run.history, number, _instant(live_run, at_ns))
     if story is None:
         raise unknown_flow(number)
     return story
@@ -34,7 +33,7 @@ def why(live_run: LiveRun, subject: Annotated[str, Field(max_length=600)], at_ns
     """Why a thing is as it is, at an instant or now. `subject` is "pod:UID", "host:NAME", "object:ID" or
     "downtime:NUMBER"."""
     need_aid(live_run, "why")
-    story = WhyStories(live_run.cluster, live_run.projections, _instant(live_run, at_ns)).about(subject)
+    story = live_run.projections.why_at(_instant(live_run, at_ns)).about(subject)
     if story is None:
         raise Refusal(404, localized(
             "Nothing is known about {subject} at this moment.", "이 시점의 {subject}에 대한 기록이 없습니다.",

@@ -18,7 +18,7 @@ from orrery.machinery.resources import (
 )
 from orrery.records.chapters import DetailsRecord, RelatedObject
 from orrery.records.exercises import PodDetail
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.teaching.lessons.pod_contents import file_text
 from orrery.teaching.pictures.things import shortened
 from orrery.teaching.scenes.scene import SceneRun

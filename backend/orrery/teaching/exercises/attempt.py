@@ -20,7 +20,7 @@ from orrery.records.exercises import (
     WorkedPart,
 )
 from orrery.records.stories import StoryLine
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.run.simulation import Simulation
 from orrery.teaching.chapters.details import details_of
 from orrery.teaching.exercises.goals import GoalProgress, TrialOutcome

@@ -5,12 +5,12 @@ from itertools import takewhile
 
 from orrery.kernel import localized
 from orrery.records.stories import StoryLine
+from orrery.run.facts.steps.actions import ran
+from orrery.run.facts.steps.log import ORIGINS, StoryStep
+from orrery.run.narration.stories.flow_story import group_of
+from orrery.run.narration.stories.lines import joined, story_of
 from orrery.run.simulation import Simulation
-from orrery.run.stories.actions import ran
-from orrery.run.stories.flow_story import group_of
-from orrery.run.stories.lines import joined, story_of
-from orrery.run.stories.names import YOU
-from orrery.run.stories.steps import ORIGINS, StoryStep
+from orrery.run.words.names import YOU
 
 SOMEBODY = localized("Somebody", "누군가")
 LONGEST_COMMAND = 160
@@ -29,7 +29,7 @@ def fault_story(run: Simulation, from_ns: int) -> tuple[StoryLine, ...]:
         if item.kind == "terminal-line" and (command := " ".join(item.payload["text"].split()))
     ]
     groups: dict[tuple[str, str], list[StoryStep]] = {}
-    log = run.projections.stories.log
+    log = run.projections.steps.log
     steps = log.since(from_ns)
     own = {flow for step in steps if step.kind in ORIGINS for flow in step.flows}
 

@@ -11,7 +11,7 @@ from orrery.etcd.events import EtcdApplied
 from orrery.kernel import InputTaken, TraceEvent
 from orrery.records.exercises import StudentAction
 from orrery.run.actions.user_actions import WRITES
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.run.simulation import Simulation
 from orrery.teaching.exercises.command_kinds import has_acted, only_looks, only_reads
 from orrery.teaching.exercises.shortcuts import SIMULATOR_INPUTS

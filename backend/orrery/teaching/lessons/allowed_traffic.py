@@ -7,7 +7,7 @@ from typing import Any
 from orrery.machinery.objects import labels_of
 from orrery.machinery.resources import NAMESPACES, NETWORKPOLICIES
 from orrery.node.policies.rules import Direction, PeerRule, PolicyRule, PortRule, parse_policy
-from orrery.run.projections.objects import Objects
+from orrery.run.facts.objects.stored import Objects
 
 MOST_ENTRIES = 2000
 ANY = "*"

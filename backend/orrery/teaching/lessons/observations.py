@@ -17,7 +17,7 @@ from orrery.machinery.objects import dig, is_deleting, labels_of, name_of, pod_i
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import ContainerChanged, RequestEnded
 from orrery.node.policies.rules import Direction
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.scheduler.events import SchedulingDecision
 from orrery.teaching.lessons.allowed_traffic import allowed_traffic
 from orrery.teaching.lessons.client_requests import ClientRequests, EndedRequest, PodAnswer, RequestTracker

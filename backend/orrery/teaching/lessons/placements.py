@@ -4,7 +4,7 @@ from typing import Any
 
 from orrery.machinery.objects import node_name_of, uid_of
 from orrery.machinery.resources import PODS
-from orrery.run.projections.objects import Objects
+from orrery.run.facts.objects.stored import Objects
 from orrery.scheduler.events import SchedulingDecision
 
 PRUNE_EVERY = 10_000  # decisions

@@ -9,8 +9,8 @@ from orrery.machinery.cel import CelError
 from orrery.machinery.objects import Document, namespace_of
 from orrery.machinery.policies.rbac import ALL, PolicyRule, RequestedAction, allows, split_rules
 from orrery.machinery.resources import ROLEBINDINGS
-from orrery.run.projections.objects import Objects
-from orrery.run.projections.stored_policy import StoredPolicy
+from orrery.run.facts.objects.stored import Objects
+from orrery.run.facts.objects.stored_policy import StoredPolicy
 
 MOST_RIGHTS = 2000
 

@@ -1,7 +1,7 @@
 """Words that several pictures use. Those with placeholders are completed with `filled`."""
 
 from orrery.kernel import localized
-from orrery.run.events import state_words
+from orrery.run.words import states
 
 ADMISSION = localized("Admission", "승인 제어")
 AND_COUNT_MORE = localized("and {count} more", "외 {count}개")
@@ -15,7 +15,7 @@ CLOUD = localized("Cloud", "클라우드")
 CONTAINER = localized("Container", "컨테이너")
 DASHBOARD = localized("Dashboard", "대시보드")
 DATA_LOST = localized("data lost", "데이터 유실")
-DELETED = state_words.DELETED
+DELETED = states.DELETED
 DOWN = localized("down", "중단됨")
 EMPTY = localized("empty", "비어 있음")
 ERROR = localized("error", "오류")

@@ -9,8 +9,8 @@ from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.objects import dig, is_deleting, name_of, pod_is_ready, uid_of
 from orrery.machinery.resources import NODES
 from orrery.records.figures import Border, Box, Symbol, Tone
-from orrery.run.projections.workloads import readiness
-from orrery.run.stories import names
+from orrery.run.facts.workloads.pods_and_nodes import readiness
+from orrery.run.words import names
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import PictureRun
 

@@ -22,8 +22,8 @@ from orrery.machinery.resources import (
     Resource,
 )
 from orrery.machinery.serving.api_services import AUTOMANAGED
-from orrery.run.projections.custom_kinds import label_of
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.custom_kinds import label_of
+from orrery.run.facts.objects.stored import Stored
 from orrery.teaching.scenes import scene_actions, state
 from orrery.teaching.scenes.scene import Do, SceneRun, Step, Wait
 from orrery.teaching.scenes.scene_run import PlayableRun

@@ -5,7 +5,7 @@ from orrery.machinery.objects import dig, find_condition, name_of
 from orrery.machinery.resources import PODS
 from orrery.records.base import Words
 from orrery.records.texts import words
-from orrery.run.actions.fault_texts import FAULT_TEXTS
+from orrery.run.words.fault_texts import FAULT_TEXTS
 from orrery.teaching.scenes import state
 from orrery.teaching.scenes.scene import Expect, SceneRun, Wait
 

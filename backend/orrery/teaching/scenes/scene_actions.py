@@ -15,7 +15,7 @@ from orrery.machinery.objects import annotations_of, dig, is_deleting, owners_of
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, PERSISTENTVOLUMES
 from orrery.records.actions import ApplyResult
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS, ResponseHandler, UserActions
-from orrery.run.projections.objects import Objects, Stored
+from orrery.run.facts.objects.stored import Objects, Stored
 
 ANNOTATION = "orrery.dev/scene"
 SYSTEM = "kube-system"

@@ -5,7 +5,7 @@ from typing import Any
 from orrery.machinery.kinds.pods import pod_status as kubectl_status
 from orrery.machinery.objects import dig, find_condition, is_deleting, labels_of, pod_is_ready
 from orrery.machinery.resources import DEPLOYMENTS, EVENTS, NODES, PODS, Resource
-from orrery.run.projections.workloads import readiness
+from orrery.run.facts.workloads.pods_and_nodes import readiness
 from orrery.teaching.scenes.scene import SceneRun
 
 

@@ -6,8 +6,8 @@ from typing import Literal
 
 from orrery.kernel import localized
 from orrery.machinery.objects import Object, dig, labels_of, name_of
-from orrery.run.stories.names import cut, pod_name
-from orrery.run.stories.steps import StoryStep
+from orrery.run.facts.steps.log import StoryStep
+from orrery.run.words.names import cut, pod_name
 from orrery.scheduler.causes.diagnosis import few
 from orrery.scheduler.causes.similar import meant, meant_key
 

@@ -12,7 +12,7 @@ from orrery.machinery.storage import volumes
 from orrery.run.diagnosis.blockages.blockage import Blockage, FieldPath, listed, missing, with_existing
 from orrery.run.diagnosis.blockages.evidence import Evidence
 from orrery.run.diagnosis.blockages.references import has_not_begun
-from orrery.run.stories.names import cut
+from orrery.run.words.names import cut
 
 CLASS = ("spec", "storageClassName")
 

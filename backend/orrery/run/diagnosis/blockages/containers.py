@@ -8,8 +8,8 @@ from orrery.machinery.objects import Object, dig, node_name_of
 from orrery.machinery.resources import NODES
 from orrery.run.diagnosis.blockages.blockage import Blockage, FieldPath
 from orrery.run.diagnosis.blockages.evidence import Evidence
-from orrery.run.stories.names import cut
-from orrery.run.stories.pods import PULL_FAILURES
+from orrery.run.facts.workloads.status import PULL_FAILURES
+from orrery.run.words.names import cut
 
 COMMAND_NOT_FOUND = 127  # a shell's exit code
 SAME_KILL_NS = 5 * SECOND  # between a container's end and the Event that its node had no memory left

@@ -1,12 +1,12 @@
-"""What a rule reads. `orrery.run.stories.evidence` has the same for an instant in the past."""
+"""What a rule reads. `past_evidence` has the same for an instant in the past."""
 
 from typing import Protocol
 
 from orrery.cluster import Cluster
 from orrery.machinery.objects import Object, dig, name_of, namespace_of, uid_of
 from orrery.machinery.resources import EVENTS, Resource
-from orrery.run.projections.objects import Objects
-from orrery.run.stories.steps import StepLog, StoryStep
+from orrery.run.facts.objects.stored import Objects
+from orrery.run.facts.steps.log import StepLog, StoryStep
 
 
 class Evidence(Protocol):

@@ -9,7 +9,7 @@ from orrery.machinery.objects import Document, Object, dig, is_deleting, name_of
 from orrery.machinery.resources import DEPLOYMENTS, PODDISRUPTIONBUDGETS
 from orrery.run.diagnosis.blockages.blockage import Blockage
 from orrery.run.diagnosis.blockages.evidence import Evidence
-from orrery.run.stories.objects import AUTOMATIC_TAINTS
+from orrery.run.facts.workloads.status import AUTOMATIC_TAINTS
 from orrery.scheduler.causes import creation, labels
 from orrery.scheduler.causes.diagnosis import Diagnosis
 from orrery.scheduler.causes.inquiry import Inquiry

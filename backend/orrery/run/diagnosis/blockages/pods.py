@@ -15,9 +15,9 @@ from orrery.machinery.objects import (
 from orrery.run.diagnosis.blockages import claims, containers, placement, probes, references
 from orrery.run.diagnosis.blockages.blockage import Blockage, containers_of
 from orrery.run.diagnosis.blockages.evidence import Evidence
-from orrery.run.diagnosis.programs import SYMPTOMS_OF, fault_behind, fault_in
-from orrery.run.stories import settings
-from orrery.run.stories.names import cut
+from orrery.run.diagnosis.faults.programs import SYMPTOMS_OF, fault_behind, fault_in
+from orrery.run.facts.workloads.status import statuses
+from orrery.run.words.names import cut
 
 RECOVERED_NS = 10 * MINUTE  # after that the kubelet, too, forgets that a container has failed
 
@@ -41,9 +41,9 @@ def _placed(evidence: Evidence, pod: Object) -> Iterator[Blockage | None]:
     obstacle = last[0].detail if last and last[0].kind == "blocked" else ""
     yield references.of_pod(evidence, pod)
     yield claims.held_elsewhere(evidence, pod)
-    statuses = {status["name"]: status for status in settings.statuses(pod)}
+    status_by_name = {status["name"]: status for status in statuses(pod)}
     for path, spec in containers_of(pod):
-        container = containers.PodContainer(pod, path, spec, statuses.get(spec["name"], {}))
+        container = containers.PodContainer(pod, path, spec, status_by_name.get(spec["name"], {}))
         yield containers.image(container, obstacle)
         yield containers.user(container)
         if (fault := fault_behind(evidence.cluster, pod, container.status, evidence.at_ns)) is not None:

@@ -8,9 +8,9 @@ from orrery.node.kubelet.containers.probes import PROBES
 from orrery.run.diagnosis.blockages.blockage import Blockage, listening, with_existing
 from orrery.run.diagnosis.blockages.containers import PodContainer
 from orrery.run.diagnosis.blockages.evidence import Evidence
-from orrery.run.diagnosis.blockages.open_ports import open_ports, running_in
-from orrery.run.diagnosis.programs import LINGERS_NS, fault_in
-from orrery.run.stories.names import cut
+from orrery.run.diagnosis.faults.programs import LINGERS_NS, fault_in
+from orrery.run.facts.workloads.open_ports import open_ports, running_in
+from orrery.run.words.names import cut
 
 HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc")
 REFUSED = "connection refused"

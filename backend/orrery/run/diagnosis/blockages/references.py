@@ -6,8 +6,8 @@ from orrery.machinery.resources import CONFIGMAPS, SECRETS
 from orrery.machinery.workloads.references import CONFIG_MAP, SECRET, ConfigReference, config_references
 from orrery.run.diagnosis.blockages.blockage import Blockage, FieldPath, containers_of, missing, with_existing
 from orrery.run.diagnosis.blockages.evidence import Evidence
-from orrery.run.stories.names import cut
-from orrery.run.stories.settings import statuses
+from orrery.run.facts.workloads.status import statuses
+from orrery.run.words.names import cut
 
 ROOT_CERTIFICATE = "kube-root-ca.crt"  # every namespace has it, and nobody means it
 

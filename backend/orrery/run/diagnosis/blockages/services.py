@@ -7,8 +7,8 @@ from orrery.machinery.objects import Object, dig, labels_of, namespace_of
 from orrery.machinery.resources import PODS
 from orrery.run.diagnosis.blockages.blockage import Blockage, containers_of, listening, similar_labels, with_existing
 from orrery.run.diagnosis.blockages.evidence import Evidence
-from orrery.run.diagnosis.blockages.open_ports import open_ports, running_in
-from orrery.run.stories.names import cut
+from orrery.run.facts.workloads.open_ports import open_ports, running_in
+from orrery.run.words.names import cut
 
 
 def selector(evidence: Evidence, service: Object) -> Blockage | None:

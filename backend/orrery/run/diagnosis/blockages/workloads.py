@@ -19,7 +19,7 @@ from orrery.run.diagnosis.blockages import placement
 from orrery.run.diagnosis.blockages.blockage import Blockage, missing
 from orrery.run.diagnosis.blockages.evidence import Evidence
 from orrery.run.diagnosis.blockages.pods import of_pod
-from orrery.run.stories.names import cut
+from orrery.run.words.names import cut
 from orrery.scheduler.explainer.cluster import read_cluster
 from orrery.scheduler.state.nodeinfo import PodInfo
 

@@ -8,7 +8,7 @@ from orrery.records.base import Model
 from orrery.records.lessons import KeywordView
 from orrery.records.scenes import ConceptView, SceneView
 from orrery.records.texts import words
-from orrery.run.actions.fault_definitions import fault_definitions
+from orrery.run.menus.fault_definitions import fault_definitions
 from orrery.teaching.scenes import CHAPTERS, SCENES
 from orrery.teaching.scenes.atlas import ATLAS
 from orrery.teaching.scenes.atlas.keywords import KEYWORDS

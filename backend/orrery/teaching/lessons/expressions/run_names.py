@@ -10,7 +10,7 @@ import orjson
 from orrery.etcd.events import EtcdApplied
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS, NODES, PODS, SECRETS
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.run.simulation import Simulation
 from orrery.teaching.lessons.observations import app_of, key_of
 

@@ -7,7 +7,7 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of
 from orrery.machinery.resources import APISERVICES, CUSTOMRESOURCEDEFINITIONS, PODS, RESOURCES, SERVICES
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.api_calls import ApiCall, api_calls
 from orrery.teaching.pictures.picture import Asked, Picture, PictureRun, figure

@@ -6,7 +6,7 @@ from typing import Any
 from orrery.kernel import localized
 from orrery.machinery.objects import dig
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.api_calls import ApiCall, api_calls, no_calls
 from orrery.teaching.pictures.picture import Asked, Picture, PictureRun, figure

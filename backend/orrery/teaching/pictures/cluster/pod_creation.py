@@ -9,8 +9,8 @@ from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import PODS
 from orrery.records.figures import Arrow, Box, Figure, Lanes, Tone
 from orrery.run.events.pod_creation import PodCreations, component
-from orrery.run.events.state_words import STORED
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
+from orrery.run.words.states import STORED
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.things import role_name, short_name

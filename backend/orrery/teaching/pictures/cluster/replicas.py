@@ -7,7 +7,7 @@ from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig, node_name_of
 from orrery.machinery.resources import LEASES, PODS
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
-from orrery.run.events.state_words import NO_NODE
+from orrery.run.words.states import NO_NODE
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.api_calls import api_calls
 from orrery.teaching.pictures.picture import Asked, Picture, PictureRun, figure

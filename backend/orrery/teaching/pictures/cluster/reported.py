@@ -8,7 +8,7 @@ from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig, name_of, uid_of
 from orrery.machinery.resources import PODS
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph
-from orrery.run.projections.pod_processes import PodProcesses
+from orrery.run.facts.workloads.pod_processes import PodProcesses
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.things import node_border, pod_box, role_name, short_name, shortened
 

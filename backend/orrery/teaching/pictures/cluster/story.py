@@ -9,9 +9,8 @@ from orrery.records.base import DisplayText, Words
 from orrery.records.figures import Bar, Bars, Figure, Panel, Stretch
 from orrery.records.stories import Story, StoryLine
 from orrery.records.texts import words
-from orrery.run.stories.flow_story import flow_story
-from orrery.run.stories.names import pod_name
-from orrery.run.stories.why import WhyStories
+from orrery.run.narration.stories.flow_story import flow_story
+from orrery.run.words.names import pod_name
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 
@@ -61,10 +60,10 @@ def subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 def _story(run: PictureRun, subject: str) -> Story | None:
     kind, _, number = subject.partition(":")
     if kind != "flow":
-        return WhyStories(run.cluster, run.projections, run.kernel.now_ns).about(subject)
+        return run.projections.why_at(run.kernel.now_ns).about(subject)
     if not (number.isascii() and number.isdigit() and len(number) < 18):
         return None
-    return flow_story(run.projections.stories.log, run.history, int(number), run.kernel.now_ns)
+    return flow_story(run.projections.steps.log, run.history, int(number), run.kernel.now_ns)
 
 
 def _spans(lines: tuple[StoryLine, ...]) -> list[tuple[float, float]]:

@@ -8,7 +8,7 @@ from orrery.kernel import MessageSent, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import by_name
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph
-from orrery.run.events.state_words import STORED
+from orrery.run.words.states import STORED
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.things import program_on_hosts, role_name, shortened
 

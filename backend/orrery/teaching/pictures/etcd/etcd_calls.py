@@ -3,7 +3,7 @@
 from orrery.etcd.requests.kv import DeleteRange, Range, TxnResponse
 from orrery.kernel import localized
 from orrery.records.figures import Arrow, Box, Figure, Lanes
-from orrery.run.projections.etcd_activity import ClientCall
+from orrery.run.facts.etcd.activity import ClientCall
 from orrery.teaching.pictures.etcd import etcd_state, etcd_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.things import shortened

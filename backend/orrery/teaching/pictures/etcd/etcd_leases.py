@@ -7,7 +7,7 @@ from orrery.etcd.mvcc.store import MvccStore
 from orrery.etcd.requests.kv import Put
 from orrery.kernel import SECOND, localized
 from orrery.records.figures import Bar, Bars, Figure, Line, Pin, Stretch, Tone
-from orrery.run.projections.etcd_activity import LeaseLife
+from orrery.run.facts.etcd.activity import LeaseLife
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.etcd import etcd_state, etcd_words
 from orrery.teaching.pictures.etcd.etcd_state import host_of, last_part

@@ -10,8 +10,8 @@ from orrery.kernel import localized
 from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import PODS
 from orrery.records.figures import Box, Tone
-from orrery.run.projections.etcd_activity import ClientCall
-from orrery.run.projections.etcd_cluster import standby_members
+from orrery.run.facts.etcd.activity import ClientCall
+from orrery.run.facts.etcd.members import standby_members
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, PictureRun
 from orrery.teaching.pictures.things import role_name, shortened
 

@@ -8,7 +8,7 @@ from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.kernel import MessageSent, localized
 from orrery.machinery.objects import dig
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.teaching.pictures.etcd import etcd_state, etcd_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.things import program_on_hosts, role_name, shortened

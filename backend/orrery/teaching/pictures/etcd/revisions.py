@@ -8,7 +8,7 @@ from orrery.etcd.mvcc.store import KeyVersion, MvccStore
 from orrery.etcd.requests.kv import Range, RangeResponse
 from orrery.kernel import localized
 from orrery.records.figures import Bar, Bars, Figure, Line, Panel, Pin, Stretch
-from orrery.run.projections.etcd_activity import ClientCall, ClusterRestore
+from orrery.run.facts.etcd.activity import ClientCall, ClusterRestore
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.etcd import etcd_state, etcd_words
 from orrery.teaching.pictures.etcd.etcd_files import BackupFile, backup_files, backup_places

@@ -3,7 +3,7 @@
 from orrery.etcd.requests.kv import Compare, Txn, TxnResponse
 from orrery.kernel import localized
 from orrery.records.figures import Arrow, Box, Figure, Graph, Line
-from orrery.run.projections.etcd_activity import ClientCall
+from orrery.run.facts.etcd.activity import ClientCall
 from orrery.teaching.pictures.etcd import etcd_state, etcd_words
 from orrery.teaching.pictures.etcd.etcd_state import last_part, text
 from orrery.teaching.pictures.etcd.etcd_values import value_lines

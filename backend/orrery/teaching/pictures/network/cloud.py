@@ -5,7 +5,7 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of
 from orrery.machinery.resources import NODES, SERVICES
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
-from orrery.run.projections.workloads import readiness
+from orrery.run.facts.workloads.pods_and_nodes import readiness
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.things import role_name, shortened

@@ -4,7 +4,7 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig, uid_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.records.figures import Border, Box, Figure, Graph
-from orrery.run.projections.workloads import readiness
+from orrery.run.facts.workloads.pods_and_nodes import readiness
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.things import node_border, pod_box, shortened
 

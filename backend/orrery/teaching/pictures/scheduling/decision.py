@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from orrery.kernel import localized
 from orrery.records.figures import Bar, Bars, Cell, Figure, Grid, GridRow, Line, Listing, Panel, Stretch, Tone
-from orrery.run.stories.scheduling_words import refusal_words, scorer_words
+from orrery.run.words.scheduling import refusal_words, scorer_words
 from orrery.scheduler.events import SchedulingDecision
 from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.teaching.pictures import shared_words

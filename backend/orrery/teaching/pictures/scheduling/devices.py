@@ -10,7 +10,7 @@ from orrery.machinery.resources import NODES, RESOURCECLAIMS, RESOURCESLICES
 from orrery.machinery.workloads.resource_claims import created_claims, device_of, results_of
 from orrery.node.events import DevicesChanged
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line, Panel
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.scheduler.pod_requirements.requests import pod_requests
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.scheduling import placing

@@ -10,7 +10,7 @@ from orrery.machinery.storage.volumes import attachment_name, capacity_of, claim
 from orrery.node.csi import node_socket
 from orrery.node.events import VolumeChanged
 from orrery.records.figures import Arrow, Bar, Bars, Box, Graph, Line, Pin, Stretch
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import PictureRun
 from orrery.teaching.pictures.things import component_box, pod_box, shortened

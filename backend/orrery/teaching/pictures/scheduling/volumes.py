@@ -10,7 +10,7 @@ from orrery.machinery.objects import Object, dig, node_name_of, uid_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS, STORAGECLASSES, Resource
 from orrery.machinery.storage.volumes import claims_of, class_of, is_bound, requested_by, volume_name_of
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.scheduling import placing

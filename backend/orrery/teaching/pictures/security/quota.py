@@ -10,7 +10,7 @@ from orrery.machinery.objects import dig
 from orrery.machinery.policies import quotas
 from orrery.machinery.resources import DEPLOYMENTS, PODS, RESOURCEQUOTAS
 from orrery.records.figures import Bar, Bars, Box, Figure, Graph, Line, Panel, Pin, Stretch
-from orrery.run.projections.objects import Stored
+from orrery.run.facts.objects.stored import Stored
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.things import short_name, shortened

@@ -1,6 +1,6 @@
 /**
  * The details of each kind of component, by process name. To add one, create a file here and add a line below; its data comes from a
- * file in backend/orrery/run/projections/interiors. All of them are loaded when a card is first opened.
+ * file in backend/orrery/run/facts/interiors. All of them are loaded when a card is first opened.
  */
 import { RUNTIMES } from '../../../parts/runtimes';
 import type { Component } from 'svelte';

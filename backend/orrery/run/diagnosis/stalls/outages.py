@@ -1,0 +1,301 @@
+"""What the cluster currently does not do, and why. Nothing else on the page shows that a Pod is *not* evicted.
+
+Checked each second and before each batch, from the processes, etcd's quorum and the Nodes. Only the root cause is
+reported: without an API server, it does not add that nothing is scheduled.
+"""
+
+from collections import deque
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+from typing import Any
+
+from orrery.apiserver.events import RequestAudited
+from orrery.cluster import Cluster
+from orrery.controllers.nodes import node_taints
+from orrery.kernel import SECOND, Process, localized
+from orrery.machinery.objects import condition_is_true
+from orrery.machinery.resources import NODES
+from orrery.records.consensus import QuorumRecord
+from orrery.records.machines import OutageKind, OutageRecord
+from orrery.records.texts import words
+from orrery.run.diagnosis.causes.cause import LOSSES, OutageCause, distinct
+from orrery.run.diagnosis.causes.sentences import with_causes
+from orrery.run.diagnosis.causes.texts import STALLS
+from orrery.run.diagnosis.faults.control_plane import API_SERVER, ETCD, LEADERS, ControlPlane
+from orrery.run.diagnosis.stalls.refused_evictions import RefusedEvictions
+from orrery.run.facts.etcd.quorum import Quorum
+from orrery.run.facts.handlers import Handlers
+from orrery.run.facts.machines.hosts import Machines
+from orrery.run.facts.objects.stored import Objects
+from orrery.run.record_store import RecordStore
+
+LEADERLESS_NS = 5 * SECOND  # long enough for an election to succeed
+KINDS: tuple[OutageKind, ...] = ("api", "entry", "quorum", "scheduler", "controllers", "eviction")
+STALLS_KEPT = 500
+_WITHOUT_CONTROLLERS = ("api", "quorum", "controllers")
+_REPLACED = ("deleted", "evicted", "preempted", "starting", "not-scheduled", "not-created", "workers-off")
+_NO_API = localized(
+    "The cluster cannot be read or changed: no Pods are scheduled or replaced.",
+    "클러스터를 읽거나 바꿀 수 없어 Pod의 스케줄링과 대체가 멈췄습니다.",
+)
+_CANNOT_SERVE = localized("It cannot serve requests", "요청을 처리할 수 없습니다")
+_WITHOUT_SERVER = localized(
+    "It depends on the API server on its own host, which is not responding",
+    "같은 호스트의 API 서버만 사용하는데, 그 서버가 응답하지 못합니다",
+)
+_UNREACHED = localized("The load balancer cannot reach it", "로드 밸런서가 이 서버에 연결하지 못합니다")
+_NO_ENTRY = localized("The load balancer is not forwarding any traffic", "로드 밸런서가 요청을 전달하지 못합니다")
+_NOT_EVICTED = localized(
+    "So many nodes are NotReady that Kubernetes has stopped evicting Pods.",
+    "NotReady 노드가 너무 많아 쿠버네티스가 Pod 축출을 멈췄습니다.",
+)
+
+
+class Outages:
+    """One record for each thing that does not work."""
+
+    def __init__(
+        self, store: RecordStore, cluster: Cluster, objects: Objects, machines: Machines, quorum: Quorum,
+        control_plane: ControlPlane,
+    ) -> None:
+        self._store = store
+        self._kernel = cluster.kernel
+        self._config = cluster.config
+        self._objects = objects
+        self._machines = machines
+        self._quorum = quorum
+        self._control_plane = control_plane
+        self._node_revisions: tuple[int, ...] = ()
+        self._disruption: OutageRecord | None = None
+        self._found: dict[OutageKind, OutageRecord] = {}
+        self._stalls: deque[tuple[int, str]] = deque(maxlen=STALLS_KEPT)  # since when, and why nothing heals
+        self._refused = RefusedEvictions(objects)
+        self._leaderless_since_ns: int | None = None
+        self.on_change: Callable[[int], object] = lambda t_ns: None
+        store.polls.append(self.update)
+
+    def handlers(self) -> Handlers:
+        return {RequestAudited: self._refused.note}
+
+    def stall_at(self, at_ns: int) -> str:
+        """Why no controller could act at an instant; "" if they could."""
+        return next((why for from_ns, why in reversed(self._stalls) if from_ns <= at_ns), "")
+
+    def outlook(self, causes: Sequence[OutageCause]) -> str:
+        """Why the cluster cannot replace the Pods that were lost to these causes; "" if it can, or need not."""
+        if not any(each.effect in LOSSES or each.kind in _REPLACED for each in causes):
+            return ""
+        if self._disruption is not None and self._found.get("eviction") is self._disruption:
+            return _NOT_EVICTED if any(each.effect in LOSSES and not each.is_past for each in causes) else ""
+        return next((why for kind, why in STALLS.items() if kind in self._found), "")
+
+    def update(self) -> None:
+        now_ns, before = self._kernel.now_ns, self._found
+        self._found = {each.kind: each for each in self._find()}
+        self._machines.set_blocked(now_ns, dict(self._blocked()))
+        if before == self._found:
+            return
+        self._stalls.append((now_ns, next((STALLS[kind] for kind in self._found if kind in _WITHOUT_CONTROLLERS), "")))
+        self.on_change(now_ns)
+        for kind in KINDS:
+            self._store.touch(now_ns, f"outage/{kind}", partial(self._record, kind))
+
+    def _record(self, kind: OutageKind) -> OutageRecord | None:
+        return self._found.get(kind)
+
+    def _blocked(self) -> Iterator[tuple[str, str]]:
+        for name in (ETCD, API_SERVER, *LEADERS):
+            statement = _WITHOUT_SERVER if name in LEADERS else _CANNOT_SERVE
+            for process in (each for each in self._control_plane.processes(name) if each.host.up):
+                if causes := self._control_plane.why_blocked(process.host.name, name):
+                    yield process.id, with_causes(statement, distinct(causes))
+                elif name == API_SERVER and (causes := self._control_plane.why_unreached(process.host.name)):
+                    yield process.id, with_causes(_UNREACHED, distinct(causes))
+
+    def _find(self) -> Iterator[OutageRecord]:
+        servers = self._control_plane.processes(API_SERVER)
+        if servers and not any(map(_works, servers)):
+            yield _record("api", _NO_API, localized(
+                "None of the {count} API servers is working. Running Pods keep running.",
+                "API 서버 {count}개가 모두 동작하지 않습니다. 이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
+                count=len(servers),
+            ))
+            return
+        if (no_writes := self._no_writes(self._quorum.now())) is not None:
+            yield _record(
+                "quorum",
+                localized(
+                    "Nothing can be written, so no Pods are scheduled or replaced.",
+                    "아무것도 쓸 수 없어 Pod의 스케줄링과 대체가 멈췄습니다.",
+                ),
+                no_writes,
+            )
+            return
+        blocked = [self._control_plane.why_blocked(each.host.name, API_SERVER) for each in servers if _works(each)]
+        if blocked and all(blocked):
+            statement = localized("No API server can use etcd", "etcd를 사용할 수 있는 API 서버가 없습니다")
+            yield _record("api", _NO_API, with_causes(statement, distinct(one for each in blocked for one in each)))
+            return
+        entry = self._config.load_balancer.name
+        closed = self._control_plane.why_cut_off(entry)
+        if closed:
+            yield _record(
+                "entry",
+                localized(
+                    "kubectl and the kubelets cannot reach the API server, and no Pods are evicted.",
+                    "kubectl과 kubelet이 API 서버에 연결하지 못합니다. 그래도 Pod는 축출되지 않습니다.",
+                ),
+                localized(
+                    "{cause} After {grace} s without heartbeats, all Nodes become NotReady at once. The node "
+                    "lifecycle controller treats this as a network problem and evicts nothing (full disruption).",
+                    "{cause} 하트비트 없이 {grace}초가 지나면 모든 노드가 한꺼번에 NotReady가 됩니다. 이때 노드 수명 "
+                    "주기 컨트롤러는 네트워크 장애로 보고 축출을 멈춥니다(full disruption).",
+                    cause=with_causes(_NO_ENTRY, distinct(closed)),
+                    grace=self._config.node_monitor_grace_period_ns // SECOND,
+                ),
+            )
+        if (reason := self._no_leader("kube-scheduler")) is not None:
+            yield _record(
+                "scheduler", localized("New Pods are not scheduled.", "새 Pod가 스케줄링되지 않습니다."), reason
+            )
+        if (reason := self._no_leader("kube-controller-manager")) is not None:
+            yield _record(
+                "controllers",
+                localized(
+                    "Pods are not replaced, Nodes are not monitored, and nothing is evicted.",
+                    "Pod가 다시 만들어지지 않고, 노드 상태 확인과 축출도 멈췄습니다.",
+                ),
+                reason,
+            )
+        if not closed:
+            yield from self._eviction()
+
+    def _no_writes(self, quorum: QuorumRecord | None) -> str | None:
+        """Why etcd accepts no writes; None if it does."""
+        if quorum is None:
+            return None
+        if quorum.state == "lost":
+            return localized(
+                "etcd has no quorum: {needed} votes are needed, but at most {together} of {size} members can work "
+                "together. Running Pods keep running.",
+                "etcd 쿼럼이 없습니다. {needed}표가 필요하지만 멤버 {size}개 중 최대 {together}개만 함께 동작합니다. "
+                "이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
+                needed=quorum.needed, together=quorum.together, size=len(quorum.voters),
+            )
+        if self._elections_fail(quorum):
+            return localized(
+                "etcd has no leader: its members can reach one another, but every election fails. Either slow disks "
+                "or links are delaying the votes, or the election timeout is too short. Running Pods keep running.",
+                "etcd에 리더가 없습니다. 멤버끼리 연결되지만 선거가 계속 실패합니다. 느린 디스크나 링크 때문에 표가 "
+                "늦게 도착하거나 선거 타임아웃이 너무 짧은 경우입니다. 이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
+            )
+        return None
+
+    def _elections_fail(self, quorum: QuorumRecord) -> bool:
+        """Whether etcd has had no leader for a while, although a member could be elected."""
+        if quorum.state != "open":
+            self._leaderless_since_ns = None
+            return False
+        if self._leaderless_since_ns is None:
+            self._leaderless_since_ns = self._kernel.now_ns
+        return self._kernel.now_ns - self._leaderless_since_ns >= LEADERLESS_NS
+
+    def _no_leader(self, name: str) -> str | None:
+        """Why no process of this name does its work; None if one does. Only the holder of the lease works."""
+        processes = self._control_plane.processes(name)
+        holder = next((each for each in processes if self._machines.leads.get(each.id)), None)
+        if not any(map(_works, processes)):
+            return localized("No {name} is working.", "동작하는 {name}(이/가) 없습니다.", name=name)
+        if holder is None:
+            return localized(
+                "No {name} holds the leader lease.", "리더 Lease를 가진 {name}(이/가) 없습니다.", name=name,
+            )
+        if not _works(holder):
+            return localized(
+                "{name} on {host} holds the leader lease but is not working. Another instance will take over when the "
+                "lease expires.",
+                "리더 Lease를 가진 {host}의 {name}(이/가) 동작하지 않습니다. Lease가 만료되면 다른 인스턴스가 "
+                "넘겨받습니다.",
+                name=name, host=holder.host.name,
+            )
+        if self._control_plane.why_blocked(holder.host.name, name):
+            return localized(
+                "{name} on {host} is the leader, but its API server is not responding. Another instance will take "
+                "over when the lease expires.",
+                "리더인 {host}의 {name}(이/가) 쓰는 API 서버가 응답하지 않습니다. Lease가 만료되면 다른 인스턴스가 "
+                "넘겨받습니다.",
+                name=name, host=holder.host.name,
+            )
+        return None
+
+    def _eviction(self) -> Iterator[OutageRecord]:
+        """Recomputed only when a Node has changed: there may be hundreds, and this runs dozens of times a second."""
+        stored = self._objects.all_of(NODES)
+        revisions = tuple([each.revision for each in stored])
+        if revisions != self._node_revisions:
+            self._node_revisions, self._disruption = revisions, _disruption([each.document for each in stored])
+        if self._disruption is not None:
+            yield self._disruption
+        elif (undrained := self._refused.undrained()) is not None:
+            yield _record(
+                "eviction",
+                localized(
+                    "{node} is not fully drained: {pods} of its Pods cannot be evicted.",
+                    "노드 {node}의 드레인이 끝나지 않았습니다. Pod {pods}개를 축출할 수 없습니다.",
+                    node=undrained.node, pods=undrained.pods,
+                ),
+                localized(
+                    "PodDisruptionBudget {budget} allows no evictions (healthy Pods: {healthy}, required: {wanted}). "
+                    "Add replicas or relax the budget to let kubectl drain finish.",
+                    "PodDisruptionBudget {budget}에는 정상 Pod가 {wanted}개 필요하고 지금 {healthy}개이므로 하나도 "
+                    "축출할 수 없습니다. 레플리카를 늘리거나 예산을 낮추면 kubectl drain이 끝납니다.",
+                    budget=undrained.budget, wanted=undrained.wanted, healthy=undrained.healthy,
+                ),
+                is_of_drain=True,
+            )
+
+
+def _disruption(nodes: list[dict[str, Any]]) -> OutageRecord | None:
+    """Whether the node lifecycle controller has stopped evictions because too many Nodes are NotReady."""
+    what = localized(
+        "Nodes are NotReady, but their Pods are not being evicted.", "NotReady 노드가 있지만 Pod는 축출되지 않습니다.",
+    )
+    if nodes and node_taints.all_down(nodes):
+        return _record(
+            "eviction",
+            what,
+            localized(
+                "No Node is Ready. The node lifecycle controller treats this as a network problem and evicts nothing "
+                "(full disruption).",
+                "Ready인 노드가 하나도 없습니다. 이때 노드 수명 주기 컨트롤러는 네트워크 장애로 보고 축출을 "
+                "멈춥니다(full disruption).",
+            ),
+        )
+    zones: dict[str, list[bool]] = {}
+    for node in nodes:
+        zones.setdefault(node_taints.zone_of(node), []).append(condition_is_true(node, "Ready"))
+    for zone, ready in zones.items():
+        missing = ready.count(False)
+        if missing and node_taints.eviction_period_ns(len(ready) - missing, missing) is None:
+            return _record(
+                "eviction",
+                what,
+                localized(
+                    "{missing} of {size} Nodes in zone {zone} are NotReady. The node lifecycle controller treats this "
+                    "as a network problem and stops evicting Pods in this zone (partial disruption).",
+                    "존 {zone}의 노드 {size}개 중 {missing}개가 NotReady입니다. 이때 노드 수명 주기 컨트롤러는 "
+                    "네트워크 장애로 보고 이 존에서는 새 축출을 시작하지 않습니다(partial disruption).",
+                    zone=zone.strip("/") or "–",
+                    missing=missing,
+                    size=len(ready),
+                ),
+            )
+    return None
+
+
+def _works(process: Process) -> bool:
+    return process.state == "running" and process.host.up
+
+
+def _record(kind: OutageKind, what: str, why: str, *, is_of_drain: bool = False) -> OutageRecord:
+    return OutageRecord(id=f"outage/{kind}", kind=kind, what=words(what), why=words(why), is_of_drain=is_of_drain)

@@ -1,0 +1,8 @@
+"""The Kubernetes objects in etcd.
+
+    stored         the objects as they are now, and who watches them
+    versions       every stored version, and who wrote it
+    custom_kinds   the names and columns of custom resources
+    observations   what controllers and kubelets last observed of each object
+    stored_policy  lets an authorizer decide without an API server
+"""

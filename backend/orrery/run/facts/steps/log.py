@@ -1,0 +1,158 @@
+"""A step, which is one thing that somebody did, and the log that keeps the latest ones."""
+
+from collections import OrderedDict
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+
+from orrery.kernel import TraceEvent
+from orrery.records.figures import Tone
+from orrery.run.events.causes import CauseChains, NoCauses
+
+STEPS_KEPT = 8_000
+ORIGINS_KEPT = 2_000  # actions and faults have a limit of their own, so that they outlast their effects
+MOST_FLOWS = 4  # that one step belongs to
+MOST_CAUSES = 200
+LONGEST_DETAIL = 400
+ORIGINS = ("action", "fault", "repair")
+
+
+@dataclass(slots=True)
+class StoryStep:
+    """One thing that somebody did. Steps of one `kind` and `actor` become one line in the story of a flow."""
+
+    kind: str
+    subject: str  # the address of the thing: "pod:UID", "host:worker-1", "object:object/…"
+    actor: str
+    text: str
+    tone: Tone = "blue"
+    setting: str = ""
+    detail: str = ""
+    name: str = ""  # of a Pod or an object: "namespace/name"
+    part: str = ""  # the container, taint or condition that it is about
+    minor: bool = False  # left out where the next step implies it
+    sudden: bool = False  # the time since its cause was no wait for it
+    places: tuple[str, ...] = ()  # of a fault: the hosts, components and links that it hits
+    ports: tuple[int, ...] | None = None  # of a failed probe: those on which the Pod listened
+    ended_ns: int | None = None  # of a fault: when it was repaired
+    # Set by the log:
+    number: int = 0
+    event: int = 0
+    time_ns: int = 0
+    began_ns: int = 0
+    after: int = 0  # the event of the step that it waited for
+    cause: int = 0
+    enabler: int = 0  # a later step without which it could not happen, such as a new leader
+    flows: tuple[int, ...] = ()
+
+
+class StepLog:
+    """Steps by number, subject and flow. `listeners` get each new step."""
+
+    def __init__(self) -> None:
+        self.causes: CauseChains = NoCauses()
+        self.listeners: list[Callable[[StoryStep], object]] = []
+        self.began_ns: int | None = None  # None: nothing is recorded yet
+        self.count = 0
+        self.leaders: dict[str, StoryStep] = {}  # by component: when it last took over a lease
+        self._steps: OrderedDict[int, StoryStep] = OrderedDict()
+        self._origins: OrderedDict[int, StoryStep] = OrderedDict()
+        self._indexes: dict[str, dict[int, StoryStep]] = {}
+        self._keys: dict[int, tuple[str, ...]] = {}
+
+    def add(
+        self,
+        step: StoryStep,
+        event: TraceEvent,
+        cause: StoryStep | None,
+        *,
+        enabler: StoryStep | None = None,
+        request: int = 0,
+        flow: int = 0,
+        also: str = "",
+    ) -> StoryStep:
+        """`request`: the event by which later events know the step, if that is not `event`. `flow`: a flow that begins
+        with it. `also`: a second subject."""
+        self.count += 1
+        step.number, step.event, step.time_ns = self.count, event.id, event.time_ns
+        if enabler is not None and cause is not None and enabler.number <= cause.number:
+            enabler = None
+        last = enabler or cause
+        step.began_ns = last.time_ns if last is not None and not step.sudden else event.time_ns
+        step.after = last.event if last is not None else 0
+        step.cause, step.enabler = (cause.number if cause else 0), (enabler.number if enabler else 0)
+        flows = (*(cause.flows if cause else ()), *(enabler.flows if enabler else ()), flow)
+        step.flows = tuple(dict.fromkeys(filter(None, flows)))[-MOST_FLOWS:]
+        keys = (
+            step.subject,
+            also,
+            f"event {request or event.id}",
+            f"kind {step.kind}",
+            *map("flow {}".format, step.flows),
+        )
+        self._keys[step.number] = tuple(dict.fromkeys(filter(None, keys)))
+        for key in self._keys[step.number]:
+            self._indexes.setdefault(key, {})[step.number] = step
+        kept, most = (self._origins, ORIGINS_KEPT) if step.kind in ORIGINS else (self._steps, STEPS_KEPT)
+        kept[step.number] = step
+        if len(kept) > most:
+            self._forget(kept.popitem(last=False)[0])
+        for listener in self.listeners:
+            listener(step)
+        return step
+
+    def alias(self, step: StoryStep, event: int) -> None:
+        """Lets later events know a step by a further event, such as the request that reports it."""
+        if event and (key := f"event {event}") not in self._keys[step.number]:
+            self._keys[step.number] += (key,)
+            self._indexes.setdefault(key, {})[step.number] = step
+
+    def _forget(self, number: int) -> None:
+        for key in self._keys.pop(number):
+            del self._indexes[key][number]
+            if not self._indexes[key]:
+                del self._indexes[key]
+
+    def get(self, number: int) -> StoryStep | None:
+        return self._steps.get(number) or self._origins.get(number)
+
+    def of(self, subject: str, until_ns: int | None = None) -> list[StoryStep]:
+        """The steps about a thing, oldest first."""
+        steps = self._indexes.get(subject, {}).values()
+        return [step for step in steps if until_ns is None or step.time_ns <= until_ns]
+
+    def since(self, from_ns: int) -> list[StoryStep]:
+        """Oldest first."""
+        found = (step for step in (*self._origins.values(), *self._steps.values()) if step.time_ns >= from_ns)
+        return sorted(found, key=lambda step: step.number)
+
+    def of_flow(self, flow: int, until_ns: int | None = None) -> list[StoryStep]:
+        return self.of(f"flow {flow}", until_ns)
+
+    def of_kind(self, kind: str, until_ns: int | None = None) -> list[StoryStep]:
+        return self.of(f"kind {kind}", until_ns)
+
+    def last(self, subject: str, *kinds: str) -> StoryStep | None:
+        """The latest step about a thing; with `kinds`, of one of them."""
+        steps = reversed(self._indexes.get(subject, {}).values())
+        return next((step for step in steps if not kinds or step.kind in kinds), None)
+
+    def at(self, event: int) -> StoryStep | None:
+        return self.last(f"event {event}")
+
+    def behind(self, event: TraceEvent) -> StoryStep | None:
+        """The nearest step among the causes of an event."""
+        return self.first_of(self.causes.chain(event.id, event.parent))
+
+    def first_of(self, chain: Iterable[tuple[int, int]]) -> StoryStep | None:
+        """The first step on a chain of causes."""
+        return next((step for number, _ in chain if (step := self.at(number))), None)
+
+    def chain(self, step: StoryStep) -> Iterator[StoryStep]:
+        """A step and all kept steps that led to it."""
+        pending, seen = [step], {step.number: step}
+        while pending and len(seen) < MOST_CAUSES:
+            yield (found := pending.pop())
+            for number in (found.enabler, found.cause):
+                if number not in seen and (earlier := self.get(number)) is not None:
+                    seen[number] = earlier
+                    pending.append(earlier)

@@ -1,0 +1,410 @@
+"""Rules for a Pod's life: created, scheduled, started, ready, restarted, evicted, gone.
+
+A kubelet works on many Pods at once, so the cause of its step is the previous step of the same Pod, unless the trace
+names a newer fault or action.
+"""
+
+from typing import Any
+
+from orrery.apiserver.events import RequestAudited
+from orrery.cluster import Cluster
+from orrery.controllers.nodes.taint_eviction import no_execute_taints, tolerated_seconds
+from orrery.etcd.events import EtcdApplied
+from orrery.kernel import SECOND, TraceEvent, localized
+from orrery.machinery.objects import Object, dig, find_condition, is_deleting, node_name_of, pod_is_ready, uid_of
+from orrery.machinery.resources import NODES, PODS
+from orrery.node.events import ContainerChanged, ImagePulled, ProbeResult
+from orrery.node.kubelet.manifests.static_pods import is_mirror
+from orrery.records.figures import Tone
+from orrery.run.facts.objects.stored import Objects, Stored
+from orrery.run.facts.scheduling.wanted_nodes import wants
+from orrery.run.facts.steps.log import LONGEST_DETAIL, ORIGINS, StepLog, StoryStep
+from orrery.run.facts.steps.writes import ObjectWrite, owner_address, write_of
+from orrery.run.facts.workloads.open_ports import open_ports, running_in
+from orrery.run.facts.workloads.status import PULL_FAILURES, back_offs, container_of, statuses
+from orrery.run.words import settings
+from orrery.run.words.names import NODE_CONTROLLER, SCHEDULER, cut, pod_name
+from orrery.scheduler.events import SchedulingDecision
+
+KUBELET = "kubelet"
+ON_ITS_WAY = ("", "ContainerCreating", "PodInitializing", "CrashLoopBackOff")
+# Reasons of Events that tell what a Pod's status does not.
+OBSTACLES = ("FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox", "FailedPrepareDynamicResources")
+NEEDED = ("ConfigMap", "Secret", "PersistentVolumeClaim")
+EXEC_COUNTS_NS = 45 * SECOND  # a probe with the default settings needs 30 s to fail
+
+
+class PodRules:
+    def __init__(self, log: StepLog, cluster: Cluster, objects: Objects) -> None:
+        self._log = log
+        self._cluster = cluster
+        self._objects = objects
+        self._pulls: dict[str, dict[str, int]] = {}  # by node and image: when it last arrived
+
+    def _pod(self, key: str, uid: str) -> Stored | None:
+        """The Pod, unless it is being deleted: then its containers end as they should."""
+        found = self._objects.get(PODS, *key.partition("/")[::2])
+        return (
+            found if found is not None and uid_of(found.document) == uid and not is_deleting(found.document) else None
+        )
+
+    def _follow(self, step: StoryStep, event: TraceEvent, *, request: int = 0, also: str = "") -> None:
+        """Adds the next step of a Pod."""
+        previous, behind = self._log.last(step.subject), self._log.behind(event)
+        is_newer = (
+            behind is not None
+            and behind.subject != step.subject
+            and (previous is None or behind.number > previous.number)
+        )
+        helps = (
+            step.kind in ("scheduled", "started")
+            and previous is not None
+            and (previous.tone == "bad" or previous.kind == "nominated")
+        )
+        enabler = behind if behind and is_newer and (behind.kind in ORIGINS or helps) else None
+        if helps and previous is not None:
+            enabler = self._supplied(previous) or enabler
+        if step.kind in ("scheduled", "unschedulable"):
+            enabler = enabler or self._log.leaders.get(event.source)
+        if step.tone == "bad" and step.kind in ("exited", "readiness", "liveness"):
+            entered = self._log.last(f"exec:{step.name}")
+            if entered is not None and event.time_ns - entered.time_ns < EXEC_COUNTS_NS:
+                enabler = enabler or entered
+        self._log.add(step, event, previous, enabler=enabler, request=request, also=also)
+
+    def answered(self, event: RequestAudited) -> None:
+        """What a command changes in a container is not traced, so it is told before a failure that follows soon."""
+        action = self._log.at(event.flow) if event.subresource == "exec" and event.code < 400 else None
+        if action is not None:
+            text = localized("ran the command in {pod}", "{pod}에서 명령을 실행했습니다", pod=pod_name(event.name))
+            step = StoryStep("exec", f"exec:{event.namespace}/{event.name}", KUBELET, text, minor=True)
+            self._log.add(step, event, action)
+
+    def _supplied(self, obstacle: StoryStep) -> StoryStep | None:
+        """The creation of an object that an obstacle names. Kubelets find it by retrying: the trace has no link."""
+        made = (step for kind in NEEDED for step in reversed(self._log.of_kind(f"created {kind}")))
+        return next((step for step in made if f'"{step.name.partition("/")[2]}"' in obstacle.detail), None)
+
+    # -- the scheduler
+
+    def decided(self, event: SchedulingDecision) -> None:
+        pod = self._pod(event.pod, event.uid)
+        if pod is None:
+            return
+        name = pod_name(pod.name)
+        if event.selected is not None:
+            parts: dict[str, Any] = {"node": event.selected, "pod": name, "count": event.feasible}
+            if event.ties > 1:
+                text = localized(
+                    "chose {node} for {pod} at random in a {count}-way tie",
+                    "동점인 노드 {count}개 중 무작위로 {node}에 {pod}(을/를) 배정했습니다",
+                    **parts | {"count": event.ties},
+                )
+            elif event.feasible > 1:
+                text = localized(
+                    "chose {node} for {pod}, the best of {count}",
+                    "{count}개 노드 중 {node}에 {pod}(을/를) 배정했습니다", **parts,
+                )
+            else:
+                text = localized(
+                    "chose {node} for {pod}, the only node that fits",
+                    "유일하게 맞는 {node}에 {pod}(을/를) 배정했습니다", **parts,
+                )
+            self._follow(_step("scheduled", pod, SCHEDULER, text, part=event.selected), event)
+        elif event.preemption is not None and event.preemption.victims:
+            text = localized(
+                "found no room for {pod}, chose Pods to evict from {node}",
+                "{pod}의 자리가 없어 {node}에서 선점 대상을 골랐습니다",
+                pod=name,
+                node=event.preemption.node,
+            )
+            self._follow(_step("nominated", pod, SCHEDULER, text, "wait", detail=event.message), event)
+        else:
+            detail = event.message.partition(" preemption:")[0][:LONGEST_DETAIL]
+            last = self._log.last(f"pod:{event.uid}")
+            if last is None or (last.detail != detail and last.kind != "nominated"):
+                text = localized(
+                    "found no node for {pod}: {reason}",
+                    "{pod}에 맞는 노드가 없습니다: {reason}",
+                    pod=name,
+                    reason=self._reason_of_wanted_nodes(pod, event) or _main_reason(detail),
+                )
+                self._follow(_step("unschedulable", pod, SCHEDULER, text, "bad", detail=detail), event)
+
+    def _reason_of_wanted_nodes(self, pod: Stored, event: SchedulingDecision) -> str:
+        """Why the nodes that the Pod has chosen refuse it; "" if it has chosen all, or none."""
+        nodes = self._objects.all_of(NODES)
+        wanted = {node.name for node in nodes if wants(pod.document, node.document)}
+        refusals = [each.filters[-1] for each in event.nodes if each.node in wanted and each.filters]
+        reasons = [reason for refusal in refusals for reason in refusal.reasons] if len(wanted) < len(nodes) else []
+        return cut(max(reasons, key=lambda reason: ("taint" not in reason, reasons.count(reason)), default=""), 60)
+
+    # -- the kubelet
+
+    def pulled(self, event: ImagePulled) -> None:
+        self._pulls.setdefault(event.source.partition("/")[0], {})[event.image] = event.time_ns
+
+    def container_changed(self, event: ContainerChanged) -> None:
+        pod = self._pod(event.pod, event.uid) if event.state in ("running", "exited") else None
+        if pod is None:
+            return
+        spec = pod.document["spec"]
+        is_only = len(spec.get("containers", ())) + len(spec.get("initContainers") or ()) == 1
+        name = (
+            pod_name(pod.name)
+            if is_only
+            else localized("container {name}", "컨테이너 {name}", name=cut(event.container))
+        )
+        step = self._started(event, pod, name) if event.state == "running" else self._exited(event, pod, name)
+        step.part = event.container
+        self._follow(step, event, also=owner_address(pod) if event.state == "exited" else "")
+
+    def _started(self, event: ContainerChanged, pod: Stored, name: str) -> StoryStep:
+        if event.attempt:
+            span_ns = back_offs(pod.document).get(event.container)
+            text = localized(
+                "restarted {name} (#{count})",
+                "{name}(을/를) 다시 시작했습니다({count}번째)",
+                name=name,
+                count=event.attempt,
+            )
+            return _step("restarted", pod, KUBELET, text, "wait", setting=settings.back_off(span_ns) if span_ns else "")
+        previous = self._log.last(f"pod:{event.uid}")
+        pulled_ns = self._pulls.get(node_name_of(pod.document), {}).get(event.image, -1)
+        if previous is None or pulled_ns < previous.time_ns:
+            return _step(
+                "started", pod, KUBELET, localized("started {name}", "{name}(을/를) 시작했습니다", name=name), "ok"
+            )
+        image = cut(str(container_of(pod.document, event.container).get("image", event.image)))
+        return _step(
+            "started",
+            pod,
+            KUBELET,
+            localized(
+                "pulled {image}, started {name}",
+                "{image} 이미지를 받아 {name}(을/를) 시작했습니다",
+                image=image,
+                name=name,
+            ),
+            "ok",
+        )
+
+    def _exited(self, event: ContainerChanged, pod: Stored, name: str) -> StoryStep:
+        actor, previous = localized("The container", "컨테이너"), self._log.last(f"pod:{event.uid}")
+        if event.reason == "OOMKilled":
+            limit = dig(container_of(pod.document, event.container), "resources", "limits", "memory")
+            text = localized("killed {name}: out of memory", "메모리가 부족해 {name}(을/를) 종료했습니다", name=name)
+            kernel = localized("Linux kernel", "리눅스 커널")
+            return _step("exited", pod, kernel, text, "bad", setting=f"limits.memory={limit}" if limit else "")
+        if previous is not None and previous.kind in ("liveness", "startup") and previous.part == event.container:
+            text = localized(
+                "killed {name} after a failed probe", "프로브가 실패해 {name}(을/를) 종료했습니다", name=name
+            )
+            grace_s = dig(pod.document, "spec", "terminationGracePeriodSeconds", default=30)
+            return _step("exited", pod, KUBELET, text, "bad", setting=_grace(grace_s, event.time_ns - previous.time_ns))
+        text = localized(
+            "{name} exited with code {code}",
+            "{name}(이/가) 종료 코드 {code}(으로/로) 끝났습니다",
+            name=name,
+            code=event.exit_code,
+        )
+        return _step("exited", pod, actor, text, "bad" if event.exit_code else "plain")
+
+    def probed(self, event: ProbeResult) -> None:
+        pod = self._pod(event.pod, event.uid)
+        if pod is None or event.success:
+            return
+        setting = settings.probe(container_of(pod.document, event.container), event.probe, passes=False)
+        self._probe_failed(event, pod, event.probe, event.container, event.output, setting)
+
+    def _probe_failed(
+        self, event: TraceEvent, pod: Stored, probe: str, container: str, output: str, setting: str = ""
+    ) -> None:
+        text = localized(
+            "saw {pod} fail its {probe} probe", "{pod}의 {probe} 프로브가 실패했습니다",
+            probe=probe, pod=pod_name(pod.name),
+        )
+        is_expected = probe == "readiness" and (is_deleting(pod.document) or not pod_is_ready(pod.document))
+        tone: Tone = "wait" if is_expected else "bad"  # a Pod that starts or stops fails this probe
+        step = _step(probe, pod, KUBELET, text, tone, setting=setting, detail=output[:LONGEST_DETAIL], part=container)
+        step.ports = open_ports(running_in(self._cluster, pod.document, event.time_ns))
+        self._follow(step, event)
+
+    def reported(self, event: EtcdApplied, report: Object) -> None:
+        """A new Event object."""
+        about = report.get("involvedObject") or {}
+        pod = self._pod(f"{about.get('namespace')}/{about.get('name')}", about.get("uid", ""))
+        if pod is not None and report.get("reason") in OBSTACLES:
+            self._blocked(event, pod, str(report.get("message", "")))
+        elif pod is not None and str(report.get("message")).startswith("Readiness probe failed"):
+            last = self._log.last(f"pod:{about['uid']}")
+            if last is not None and last.kind in ("started", "restarted"):  # it has never passed, so no verdict changes
+                self._probe_failed(event, pod, "readiness", last.part, str(report["message"]))
+
+    def _blocked(self, event: EtcdApplied, pod: Stored, message: str, text: str = "") -> None:
+        text = text or localized(
+            "cannot start {pod}: {reason}",
+            "{pod}(을/를) 시작할 수 없습니다: {reason}",
+            pod=pod_name(pod.name),
+            reason=cut(message.rpartition(" : ")[2], 60),
+        )
+        last = self._log.last(f"pod:{uid_of(pod.document)}")
+        if last is None or last.text != text:
+            self._follow(_step("blocked", pod, KUBELET, text, "bad", detail=message[:LONGEST_DETAIL]), event)
+
+    # -- writes
+
+    def changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
+        if before is None:
+            assert after is not None
+            self._created(write_of(self._log, event), after)
+        elif not is_deleting(before.document) and (after is None or is_deleting(after.document)):
+            self._deleted(write_of(self._log, event), after or before)
+        elif after is None:
+            self._gone(write_of(self._log, event), before)
+        elif not is_deleting(after.document):
+            self._status_changed(event, before.document, after)
+
+    def _created(self, write: ObjectWrite, pod: Stored) -> None:
+        name, owner = pod_name(pod.name), owner_address(pod)
+        text = localized("created {pod}", "{pod}(을/를) 만들었습니다", pod=name)
+        if write.by_person:
+            text = localized("stored Pod {pod} in etcd", "Pod {pod}(을/를) etcd에 저장했습니다", pod=name)
+        elif write.reconciled is not None and write.controller == "replicaset":
+            had, wanted = (_number(words) for words in (write.reconciled.observed, write.reconciled.difference))
+            text = localized(
+                "had {had} of {wanted} Pods, created {pod}",
+                "Pod가 {wanted}개 중 {had}개여서 {pod}(을/를) 만들었습니다",
+                had=had,
+                wanted=wanted,
+                pod=name,
+            )
+        step = _step("created", pod, write.actor, text, minor=write.by_person)
+        cause = write.cause or self._log.last(owner)
+        if write.controller == "job" and cause is not None and cause.kind == "exited" and cause.tone == "bad":
+            step.tone, step.setting = "wait", settings.BACK_OFF
+        write.add(step, cause)
+
+    def _deleted(self, write: ObjectWrite, pod: Stored) -> None:
+        name, node = pod_name(pod.name), node_name_of(pod.document)
+        reason = (find_condition(pod.document, "DisruptionTarget") or {}).get("reason", "")
+        step = _step("deleted", pod, write.actor, localized("deleted {pod}", "{pod}(을/를) 삭제했습니다", pod=name))
+        cause = write.cause or self._log.last(owner_address(pod))
+        if write.controller == "taint-eviction":
+            stored = self._objects.get(NODES, "", node)
+            seconds = tolerated_seconds(pod.document, no_execute_taints(stored.document)) if stored else None
+            step.kind, step.tone, step.setting = "evicted", "wait", settings.toleration(seconds) if seconds else ""
+            step.text = (
+                localized("waited, then evicted {pod}", "기다린 뒤 {pod}(을/를) 축출했습니다", pod=name)
+                if seconds
+                else (
+                    localized("evicted {pod}: no toleration", "톨러레이션이 없는 {pod}(을/를) 축출했습니다", pod=name)
+                )
+            )
+            taints = [
+                each for each in self._log.of(f"host:{node}") if each.kind == "tainted" and "NoExecute" in each.part
+            ]
+            cause = taints[-1] if taints else cause
+        elif reason == "PreemptionByScheduler":
+            step.kind, step.text = "evicted", localized("preempted {pod}", "{pod}(을/를) 선점해 축출했습니다", pod=name)
+        elif reason == "EvictionByEvictionAPI":
+            step.kind = "evicted"
+            step.text = localized(
+                "evicted {pod} from {node}", "{node}에서 {pod}(을/를) 축출했습니다", pod=name, node=node
+            )
+        elif write.by_person:
+            step.minor = True
+            if is_deleting(pod.document):
+                step.text = localized("marked {pod} Terminating", "{pod}(을/를) Terminating으로 표시했습니다", pod=name)
+        write.add(step, cause, also=owner_address(pod))
+
+    def _gone(self, write: ObjectWrite, pod: Stored) -> None:
+        name = pod_name(pod.name)
+        step = _step(
+            "gone", pod, write.actor, localized("removed {pod}", "{pod}(을/를) 제거했습니다", pod=name), "plain"
+        )
+        deleted = self._log.last(step.subject, "deleted", "evicted")
+        if not write.component.endswith("/kubelet") or deleted is None:
+            write.add(step, write.cause or deleted, also=owner_address(pod))
+            return
+        step.text = localized("stopped and removed {pod}", "{pod}(을/를) 종료하고 제거했습니다", pod=name)
+        grace_s = dig(pod.document, "spec", "terminationGracePeriodSeconds", default=30)
+        step.setting = _grace(grace_s, write.event.time_ns - deleted.time_ns)
+        back = self._log.last(f"host:{node_name_of(pod.document)}", "node-ready")
+        request = write.request.id if write.request is not None else 0
+        self._log.add(step, write.event, deleted, enabler=back, request=request, also=owner_address(pod))
+
+    def _status_changed(self, event: EtcdApplied, old: Object, pod: Stored) -> None:
+        new, name = pod.document, pod_name(pod.name)
+        if dig(new, "status", "phase") == "Failed" != dig(old, "status", "phase") and dig(new, "status", "reason"):
+            text = localized(
+                "terminated {pod}: {reason}", "{pod}(을/를) 중단했습니다: {reason}", pod=name,
+                reason=new["status"]["reason"],
+            )
+            step = _step(
+                "ended", pod, KUBELET, text, "bad", detail=dig(new, "status", "message", default=""), sudden=True
+            )
+            write = write_of(self._log, event)
+            self._follow(step, event, request=write.request.id if write.request else 0, also=owner_address(pod))
+        elif pod_is_ready(new) != pod_is_ready(old):
+            self._readiness_changed(write_of(self._log, event), pod)
+        for status in statuses(new):
+            waiting = dig(status, "state", "waiting", default={})
+            if waiting.get("reason", "") in PULL_FAILURES:
+                text = localized(
+                    "cannot pull {image}", "{image} 이미지를 받을 수 없습니다", image=cut(status.get("image", ""))
+                )
+                self._blocked(event, pod, waiting.get("message", ""), text)
+                return
+            if waiting.get("reason", "") not in ON_ITS_WAY:
+                self._blocked(event, pod, waiting.get("message") or waiting["reason"])
+                return
+
+    def _readiness_changed(self, write: ObjectWrite, pod: Stored) -> None:
+        name, request = pod_name(pod.name), write.request.id if write.request is not None else 0
+        if pod_is_ready(pod.document):
+            probed = next((each for each in pod.document["spec"]["containers"] if "readinessProbe" in each), None)
+            text = localized("reported {pod} Ready", "{pod}(이/가) Ready라고 보고했습니다", pod=name)
+            setting = settings.probe(probed, "readiness", passes=True) if probed is not None else ""
+            step = _step("ready", pod, KUBELET, text, "ok", setting=setting, minor=probed is None)
+            previous = self._log.last(step.subject)
+            if previous is not None and previous.kind == "lost":
+                step.minor, step.setting = False, ""
+                back = self._log.last(f"host:{node_name_of(pod.document)}", "node-ready")
+                self._log.add(step, write.event, previous, enabler=back, request=request)
+            else:
+                self._follow(step, write.event, request=request)
+        elif not write.component.endswith("/kubelet"):
+            text = localized("marked {pod} as not ready", "{pod}(을/를) 준비 안 됨으로 표시했습니다", pod=name)
+            lost = self._log.last(f"host:{node_name_of(pod.document)}", "not-ready")
+            write.add(_step("lost", pod, NODE_CONTROLLER, text, "wait"), lost)
+        elif is_mirror(pod.document):
+            text = localized("reported {pod} not ready", "{pod}(이/가) 준비되지 않았다고 보고했습니다", pod=name)
+            self._follow(_step("down", pod, KUBELET, text, "bad", sudden=True), write.event, request=request)
+        elif (previous := self._log.last(f"pod:{uid_of(pod.document)}")) is not None:
+            self._log.alias(previous, request)
+
+
+def _step(kind: str, pod: Stored, actor: str, text: str, tone: Tone = "blue", **fields: Any) -> StoryStep:
+    return StoryStep(
+        kind, f"pod:{uid_of(pod.document)}", actor, text, tone, name=f"{pod.namespace}/{pod.name}", **fields
+    )
+
+
+def _grace(grace_s: int, took_ns: int) -> str:
+    """The grace period, if a container has used it up."""
+    return f"terminationGracePeriodSeconds={grace_s}" if 0 < grace_s <= took_ns / SECOND + 1 < grace_s + 5 else ""
+
+
+def _number(text: str) -> int:
+    """The number in a controller's report, such as "needs 3"."""
+    return next((int(word) for word in text.split() if word.isdigit()), 0)
+
+
+def _main_reason(message: str) -> str:
+    """Of the reasons in the scheduler's message, that of most nodes. Taints count last: the control plane has some."""
+    reasons = message.partition("available: ")[2].partition(". ")[0].rstrip(".").split(", ")
+    counted = [(int(count), rest) for count, _, rest in (each.partition(" ") for each in reasons) if count.isdigit()]
+    if not counted:
+        return cut(reasons[0] or message, 60)
+    return cut(max(counted, key=lambda each: ("taint" not in each[1], each[0]))[1], 60)

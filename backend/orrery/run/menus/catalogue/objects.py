@@ -1,0 +1,69 @@
+"""Actions on Pods, and on objects of any kind."""
+
+from dataclasses import replace
+
+from orrery.kernel import localized
+from orrery.machinery.objects import is_deleting, labels_of
+from orrery.run.menus.catalogue.definition import OPTIONAL_WORD, FormInput, MenuAction
+from orrery.run.menus.catalogue.lines import kubectl
+from orrery.run.menus.catalogue.subject import WORKLOADS, MenuSubject
+from orrery.terminal.tools.builtins import SHELL_TITLE
+
+KEY, VALUE = localized("Key", "키"), localized("Value", "값")
+
+
+def _label_form(it: MenuSubject) -> list[FormInput]:
+    key, value = ("disktype", "ssd") if "nodes" in it.types else ("team", "blue")
+    return [FormInput("key", KEY, key), FormInput("value", VALUE, value, OPTIONAL_WORD)]
+
+
+def own_labels_first(labels: list[str]) -> list[str]:
+    """Kubernetes' own labels have a prefix, and people's rarely do."""
+    return sorted(labels, key=lambda label: ("/" in label, label))
+
+
+_DELETE = MenuAction(
+    "delete", localized("Delete", "삭제"), ("pods",), "trash", place="usual",
+    line=lambda it, _: kubectl(it, "delete", it.reference, "--wait=false"),
+    when=lambda it: not is_deleting(it.document),
+)
+
+ACTIONS = (
+    MenuAction(
+        "logs", localized("Logs", "로그"), ("pods",), "file", place="usual", effect="logs", need="server",
+        line=lambda it, _: kubectl(it, "logs", "-f", it.reference),
+    ),
+    MenuAction(
+        "all-logs", localized("Logs of all Pods", "모든 Pod의 로그"), WORKLOADS, "file", effect="logs", need="server",
+        line=lambda it, _: kubectl(it, "logs", it.reference, "--all-pods"),
+    ),
+    MenuAction(
+        "shell", SHELL_TITLE, ("pods",), "terminal", place="usual", effect="terminal",
+        line=lambda it, _: kubectl(it, "exec", "-it", it.reference, "--", "sh"),
+    ),
+    MenuAction(
+        "describe", localized("Describe", "상세 정보 (describe)"), ("object",), "file", effect="report",
+        line=lambda it, _: kubectl(it, "describe", it.reference),
+    ),
+    MenuAction(
+        "label", localized("Add a label", "레이블 추가"), ("object",), "plus", form=_label_form,
+        line=lambda it, form: kubectl(it, "label", it.reference, f"{form['key']}={form['value']}", "--overwrite"),
+    ),
+    MenuAction(
+        "unlabel", localized("Remove a label", "레이블 제거"), ("object",), "minus",
+        line=lambda it, form: kubectl(it, "label", it.reference, f"{form['key']}-"),
+        when=lambda it: labels_of(it.document),
+        form=lambda it: [FormInput("key", KEY, choices=own_labels_first([*labels_of(it.document)]))],
+    ),
+    _DELETE,
+    MenuAction(
+        "force-delete", localized("Force delete", "강제 삭제"), ("pods",), "trash", place="usual", danger=True,
+        line=lambda it, _: kubectl(it, "delete", it.reference, "--force", "--grace-period=0", "--wait=false"),
+        when=lambda it: is_deleting(it.document),
+    ),
+    # Nothing recreates most other objects, so deleting one takes a confirmation.
+    replace(
+        _DELETE, id="delete-object", label=localized("Delete the {kind}", "{kind} 삭제", kind=""), on=("object",),
+        place="more", danger=True, form=lambda it: (), when=lambda it: "pods" not in it.types,
+    ),
+)

@@ -1,0 +1,84 @@
+"""From steps to the lines of a story."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from orrery.kernel import localized
+from orrery.records.stories import Story, StoryLine
+from orrery.records.texts import localize
+from orrery.run.facts.steps.log import StoryStep
+from orrery.run.words.names import CLUSTER
+
+MOST_LINES = 10
+RUNNING = "running"  # the kind of a step that is not over
+AFTERMATH = ("gone", "endpoints")
+
+_SEVERAL = {
+    "created": localized("created {count} Pods", "Pod {count}개를 만들었습니다", count=0),
+    "scheduled": localized("chose nodes for {count} Pods", "Pod {count}개에 노드를 배정했습니다", count=0),
+    "unschedulable": localized("found no node for {count} Pods", "Pod {count}개에 맞는 노드가 없습니다", count=0),
+    "started": localized("started {count} Pods", "Pod {count}개를 시작했습니다", count=0),
+    "ready": localized("reported {count} Pods Ready", "Pod {count}개가 Ready라고 보고했습니다", count=0),
+    "lost": localized("marked {count} Pods not ready", "Pod {count}개를 준비 안 됨으로 표시했습니다", count=0),
+    "evicted": localized("evicted {count} Pods", "Pod {count}개를 축출했습니다", count=0),
+    "deleted": localized("deleted {count} Pods", "Pod {count}개를 삭제했습니다", count=0),
+    "gone": localized("removed {count} Pods", "Pod {count}개를 제거했습니다", count=0),
+    "stored": localized("stored {count} objects in etcd", "오브젝트 {count}개를 etcd에 저장했습니다", count=0),
+}
+
+
+def line_of(step: StoryStep) -> StoryLine:
+    return StoryLine(
+        actor=step.actor,
+        text=step.text,
+        tone=step.tone,
+        start_ns=step.began_ns,
+        end_ns=step.time_ns,
+        setting=step.setting,
+        detail=step.detail,
+        running=step.kind == RUNNING,
+        address=step.subject,
+        flow=step.flows[-1] if step.flows else 0,
+        event=step.event,
+        after=step.after,
+    )
+
+
+def joined(steps: Sequence[StoryStep], kind: str) -> StoryStep:
+    """Several steps of one kind as one, from the beginning of the first to the last. Of one Pod, only the last."""
+    first, last = steps[0], steps[-1]
+    count = len(dict.fromkeys(step.subject for step in steps))
+    if count == 1 and last.subject.startswith("pod:"):
+        return last
+    text = last.text
+    if count > 1:
+        text = (
+            _SEVERAL[kind].filled({"count": count})
+            if kind in _SEVERAL
+            else localized("{text}, and {more} more like it", "{text}(같은 일 {more}건 더)", text=text, more=count - 1)
+        )
+    return replace(
+        last,
+        text=text,
+        number=first.number,
+        began_ns=min(step.began_ns for step in steps),
+        event=first.event,
+        after=first.after,
+        subject=last.subject if count == 1 else "",
+    )
+
+
+def story_of(title: str, steps: Sequence[StoryStep]) -> Story:
+    """Of too many steps the minor ones are left out, then the aftermath, then those in the middle."""
+    told = list(steps)
+    for step in sorted(steps, key=lambda step: (step.minor, step.number), reverse=True):
+        if (step.minor or step.kind in AFTERMATH) and len(told) > MOST_LINES:
+            told.remove(step)
+    if len(told) > MOST_LINES:
+        head = MOST_LINES // 2 - 1
+        middle = told[head : head + len(told) - MOST_LINES + 1]
+        text = localized("took {count} further steps", "{count}단계를 더 거쳤습니다", count=len(middle))
+        told[head : head + len(middle)] = [
+            StoryStep("more", "", CLUSTER, text, "plain", began_ns=middle[0].began_ns, time_ns=middle[-1].time_ns)
+        ]
+    return Story(title=localize(title), lines=tuple(map(line_of, told)))

@@ -1,0 +1,166 @@
+"""Why a Service was down, and what ended that."""
+
+from orrery.kernel import localized
+from orrery.records.stories import Story
+from orrery.run.diagnosis.causes.cause import OutageCause, is_known
+from orrery.run.diagnosis.causes.sentences import MOST_CAUSES, clauses, joined, span_text
+from orrery.run.diagnosis.services.downtime import BRIEF_NS, Downtime
+from orrery.run.diagnosis.services.remedies import is_due_to
+from orrery.run.facts.reach.callers import DNS
+from orrery.run.facts.steps.log import StoryStep
+from orrery.run.narration.stories.lines import RUNNING, story_of
+from orrery.run.narration.why.instant import RunAtInstant
+from orrery.run.words import names
+
+_COMING_BACK = ("created", "scheduled", "unschedulable", "blocked", "restarted", "ready")
+MOST_INPUTS = 4
+# By whether only some requests fail, and whether it lasts.
+_STATES = {
+    (False, True): localized("has been down for {time}", "{time}째 중단 상태입니다"),
+    (False, False): localized("was down for {time}", "{time} 동안 중단되었습니다"),
+    (True, True): localized("has been partly down for {time}", "{time}째 일부 중단 상태입니다"),
+    (True, False): localized("was partly down for {time}", "{time} 동안 일부 중단되었습니다"),
+}
+_WITH_CAUSES = (
+    localized("{text}: {causes}", "{text}. 원인: {causes}"),
+    localized("{text}. The cause has changed, and now {causes}", "{text}. 처음과 달라진 지금의 원인: {causes}"),
+)
+_NEEDS = (
+    localized(
+        "depends on {other} and failed along with it for {time}", "{other}(이/가) 필요해 {time} 동안 함께 실패했습니다",
+    ),
+    localized(
+        "presumably depends on {other} and failed along with it for {time}",
+        "{other}(이/가) 필요하다고 가정하면 {time} 동안 함께 실패했습니다",
+    ),
+)
+
+
+class DowntimeStories(RunAtInstant):
+    def _downtime(self, number: str) -> Story | None:
+        downtime = self._availability.downtimes.get(int(number)) if number.isdecimal() else None
+        if downtime is None or downtime.from_ns > self._at_ns:
+            return None
+        name, time = _name(downtime.service), span_text(self._end_ns(downtime) - downtime.from_ns)
+        if downtime.is_erring:
+            title = localized(
+                "{name}: requests failed for {time}", "{name}: {time} 동안 요청 실패", name=name, time=time
+            )
+            return story_of(title, [self._line_of(downtime)])
+        if downtime.state == "partly":
+            title = localized(
+                "{name}: partly down for {time}", "{name}: {time} 동안 일부 중단", name=name, time=time
+            )
+        elif downtime.is_starting:
+            title = localized(
+                "{name}: unavailable for the first {time}", "{name}: 처음 {time} 동안 준비 중", name=name, time=time
+            )
+        else:
+            title = localized("{name}: down for {time}", "{name}: {time} 동안 중단", name=name, time=time)
+        return story_of(
+            title,
+            [
+                *self._course_of(self._root_of(downtime) or downtime, self._inputs_of(downtime)),
+                *self._lines_of(downtime),
+            ],
+        )
+
+    def _lines_of(self, downtime: Downtime) -> list[StoryStep]:
+        """That of the Service whose trouble it is comes first."""
+        root = self._root_of(downtime) or downtime
+        return [self._line_of(each) for each in ((downtime,) if root is downtime else (root, downtime))]
+
+    def _lasting_downtime(self, address: str) -> Downtime | None:
+        key = address.removeprefix("object:object/services/")
+        return next((
+            each for each in reversed(self._availability.downtimes.values())
+            if each.service == key and each.from_ns <= self._at_ns < (each.until_ns or 1 << 62) and not each.is_starting
+        ), None)
+
+    def _last_outage(self, address: str) -> list[StoryStep]:
+        """The line about the latest time in which a Service was down, or failed because of another."""
+        key = address.removeprefix("object:object/services/")
+        outages = [
+            each for each in self._availability.downtimes.values()
+            if each.service == key and each.state != "partly" and not each.is_starting and each.from_ns <= self._at_ns
+        ]
+        return [self._line_of(each) for each in outages[-1:]]
+
+    def _root_of(self, downtime: Downtime) -> Downtime | None:
+        """The downtime of the Service whose trouble it is; None if that has none, or it has ended before."""
+        if not downtime.because:
+            return downtime
+        return next((
+            each for each in reversed(self._availability.downtimes.values())
+            if each.service == downtime.because and each.from_ns <= downtime.from_ns < (each.until_ns or 1 << 62)
+            and self._end_ns(each) + BRIEF_NS > self._end_ns(downtime)
+        ), None)
+
+    def _course_of(self, downtime: Downtime, inputs: list[StoryStep]) -> list[StoryStep]:
+        """The inputs that are to blame, the changes of its endpoints, and the way of the Pod that has ended it."""
+        address, end_ns = _address(downtime.service), self._end_ns(downtime)
+        told = [*inputs, *self._inputs_of(downtime)]
+        changes = [step for step in self._log.of(address, end_ns) if step.kind == "endpoints"]
+        during = [step for step in changes if step.time_ns >= downtime.from_ns]
+        told += [*during[:1], *during[-1:]]
+        pods = [step.subject for step in self._log.chain(during[-1]) if step.kind == "ready"] if during else []
+        for pod in pods[:1] if during and during[-1].part == "more" else ():
+            own = [step for step in self._log.of(pod, end_ns) if step.time_ns >= downtime.from_ns]
+            told += {step.kind: step for step in own if step.kind in _COMING_BACK}.values()
+        for each in downtime.lost[:1]:
+            told += [step for step in self._log.of(f"pod:{each.uid}", end_ns) if step.kind in ("evicted", "deleted")][
+                :1
+            ]
+        return self._with_causes(told, address, brief=True)
+
+    def _line_of(self, downtime: Downtime) -> StoryStep:
+        end_ns = self._end_ns(downtime)
+        lasts, time = downtime.until_ns != end_ns, span_text(end_ns - downtime.from_ns)
+        causes = self._causes_of(downtime)
+        if downtime.is_erring:
+            text: str = localized(
+                "had working Pods, but requests failed. See the Applications view for details",
+                "Pod는 동작했지만 요청이 실패했습니다. 어디에서 끝났는지는 애플리케이션 화면에 있습니다",
+            )
+        elif downtime.because and downtime.state == "partly" and not downtime.is_assumed:
+            text = localized(
+                "depends on {other}, so it was also partly down for {time}",
+                "{other}(이/가) 필요해 {time} 동안 함께 일부 중단되었습니다", other=_name(downtime.because), time=time,
+            )
+        elif downtime.because == DNS:
+            text = localized("could not be resolved for {time}", "{time} 동안 이름 조회가 실패했습니다", time=time)
+        elif downtime.because:
+            text = _NEEDS[downtime.is_assumed].filled({"other": _name(downtime.because), "time": time})
+        else:
+            text = _STATES[downtime.state == "partly", lasts].filled({"time": time})
+        if causes and (not downtime.because or self._root_of(downtime) is None):
+            found = clauses(causes, is_over=not lasts)[:MOST_CAUSES]
+            first = downtime.causes_at(downtime.from_ns)
+            has_changed = lasts and is_known(first) and not {one.key for one in first} & {one.key for one in causes}
+            text = _WITH_CAUSES[has_changed].filled({"text": text, "causes": joined(found)})
+        weakness = downtime.weakness
+        is_alone = weakness is not None and weakness.has_one_replica and is_due_to(weakness, downtime.all_causes)
+        return StoryStep(
+            RUNNING if lasts else "downtime", _address(downtime.service), f"Service {_name(downtime.service)}", text,
+            "wait" if downtime.state == "partly" else "bad", "replicas=1" if is_alone else "",
+            began_ns=downtime.from_ns, time_ns=end_ns,
+        )
+
+    def _causes_of(self, downtime: Downtime) -> tuple[OutageCause, ...]:
+        return downtime.all_causes if downtime.until_ns == self._end_ns(downtime) else downtime.causes_at(self._at_ns)
+
+    def _inputs_of(self, downtime: Downtime) -> list[StoryStep]:
+        """The actions and faults that are to blame."""
+        flows = dict.fromkeys(flow for each in self._causes_of(downtime) for flow in each.inputs)
+        return [step for flow in flows for step in self._log.of_flow(flow, self._at_ns)[:1]][-MOST_INPUTS:]
+
+    def _end_ns(self, downtime: Downtime) -> int:
+        return self._at_ns if downtime.until_ns is None else min(downtime.until_ns, self._at_ns)
+
+
+def _name(key: str) -> str:
+    return names.cut(key.partition("/")[2])
+
+
+def _address(key: str) -> str:
+    return f"object:object/services/{key}"

@@ -1,0 +1,60 @@
+"""The lines with which the answer about a broken Pod, Service, workload or claim ends."""
+
+from collections.abc import Sequence
+
+from orrery.kernel import localized
+from orrery.machinery.objects import (
+    Object,
+    condition_is_true,
+    find_condition,
+    labels_of,
+    namespace_of,
+    owners_of,
+)
+from orrery.machinery.resources import PODS
+from orrery.machinery.selectors import of_workload
+from orrery.run.diagnosis.blockages import claims, services, workloads
+from orrery.run.diagnosis.blockages.blockage import Blockage
+from orrery.run.facts.steps.log import StoryStep
+from orrery.run.narration.why.instant import RunAtInstant
+from orrery.run.words import names
+
+
+class StoryEndings(RunAtInstant):
+    def _pod_ending(self, pods: Sequence[Object]) -> list[StoryStep]:
+        blocked = workloads.of_pods(self._evidence, pods)
+        return self._told(blocked[1] if blocked else None)
+
+    def _service_ending(self, service: Object, pods: Sequence[Object], ready: Sequence[Object]) -> list[StoryStep]:
+        if not pods:
+            return self._told(services.selector(self._evidence, service))
+        return self._told(services.target_port(self._evidence, service, ready)) if ready else self._pod_ending(pods)
+
+    def _object_ending(self, document: Object) -> tuple[list[StoryStep], list[StoryStep]]:
+        """For a claim or a workload: the step of a Pod that shows the failure, and the last lines."""
+        if document.get("kind") == "PersistentVolumeClaim":
+            return [], self._told(claims.of_claim(self._evidence, document))
+        if document.get("kind") not in workloads.KINDS or condition_is_true(document, "Complete"):
+            return [], []
+        failure = find_condition(document, "ReplicaFailure") or {}
+        if failure.get("reason") == "FailedCreate":
+            message = failure.get("message", "")
+            text = localized(
+                "rejects its Pods: {reason}", "Pod 생성을 거부합니다: {reason}",
+                reason=names.cut(message.partition("forbidden: ")[2] or message, 100),
+            )
+            found = workloads.of_refusal(self._evidence, document, message)
+            return [], [self._running(names.API_SERVER, text, None), *self._told(found)]
+        if document["kind"] == "DaemonSet" and (unwanted := workloads.without_nodes(self._evidence, document)):
+            return [], self._told(unwanted)
+        selector = of_workload(document)
+        newest = reversed(self._evidence.all_of(PODS, namespace_of(document)))
+        own = [pod for pod in newest if owners_of(pod) and selector.matches(labels_of(pod))]
+        if (blocked := workloads.of_pods(self._evidence, own)) is None:
+            return [], []
+        pod, found = blocked
+        failures = [step for step in self._evidence.steps(pod) if step.tone == "bad"]
+        return failures[-1:], self._told(workloads.in_template(document, found))
+
+    def _told(self, found: Blockage | None) -> list[StoryStep]:
+        return [found.step(self._at_ns)] if found is not None else []

@@ -1,0 +1,75 @@
+"""What actors and things are called."""
+
+import re
+
+from orrery.kernel import LocalizedText, localized
+from orrery.machinery.resources import by_name
+
+YOU = localized("You", "사용자")
+CLUSTER = localized("The cluster", "클러스터")
+API_SERVER = localized("API server", "API 서버")
+SCHEDULER = localized("Scheduler", "스케줄러")
+NODE_CONTROLLER = localized("Node controller", "노드 컨트롤러")
+TAINT_EVICTION = localized("Taint eviction", "테인트 축출 컨트롤러")
+DELETED = localized("deleted {what}", "{what}(을/를) 삭제했습니다", what="")
+
+LONGEST = 48
+_HASH = re.compile(r"-[a-z0-9]{8,10}(-[a-z0-9]{5})$")
+_ROLES = {
+    "kube-apiserver": API_SERVER,
+    "kube-scheduler": SCHEDULER,
+    "kube-controller-manager": localized("Controller manager", "컨트롤러 매니저"),
+    "cloud-controller-manager": localized("Cloud controller manager", "클라우드 컨트롤러 매니저"),
+    "load-balancer": localized("Load balancer", "로드 밸런서"),
+}
+_CONTROLLERS = {
+    "node-lifecycle": NODE_CONTROLLER,
+    "taint-eviction": TAINT_EVICTION,
+    "horizontal-pod-autoscaler": localized("Pod autoscaler", "Pod 오토스케일러"),
+    "garbage-collector": localized("Garbage collector", "가비지 컬렉터"),
+    "pod-garbage-collector": localized("Pod garbage collector", "Pod 가비지 컬렉터"),
+    "persistentvolume-binder": localized("Volume binder", "볼륨 바인더"),
+    "csi-provisioner": localized("CSI provisioner", "CSI 프로비저너"),
+}
+
+
+def cut(text: str, most: int = LONGEST) -> str:
+    return text if len(text) <= most else text[: most - 1] + "…"
+
+
+def pod_name(name: str) -> str:
+    """Without its namespace and the hash of its ReplicaSet."""
+    return cut(_HASH.sub(r"\1", name.rpartition("/")[2]))
+
+
+def object_name(path: str) -> str:
+    """ "Deployment web" for "deployments/web"."""
+    plural, _, name = path.partition("/")
+    resource = by_name(plural)
+    if resource is None:
+        return cut(path)
+    return f"{resource.kind} {pod_name(name) if resource.kind == 'Pod' and '/' not in name else cut(name)}".strip()
+
+
+def role_of(component: str) -> str:
+    """ "Scheduler" for "cp-1/kube-scheduler"."""
+    name = component.partition("/")[2] or component
+    return _ROLES.get(name, name)
+
+
+def component_name(component: str) -> str:
+    """A component with its host; a host stays as it is."""
+    host, _, name = component.partition("/")
+    return localized("{name} on {host}", "{host}의 {name}", name=name, host=host) if name else host
+
+
+def controller_name(name: str) -> str:
+    resource = by_name(name)
+    return _CONTROLLERS.get(name) or localized(
+        "{kind} controller", "{kind} 컨트롤러", kind=resource.kind if resource is not None else name
+    )
+
+
+def unknown_resource(name: str) -> LocalizedText:
+    """Says that no resource has this name."""
+    return localized("there is no resource '{resource}'", "{resource} 리소스는 없습니다.", resource=name)
