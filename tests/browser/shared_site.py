@@ -63,6 +63,11 @@ BORROW_WORKER = """([script, name]) => {
     }
   };
 }"""
+# A class keeps its tabs open for hours, and a clock with 32 bits of microseconds lasts only 36 minutes.
+AGE_TWO_HOURS = """() => {
+  const now = performance.now.bind(performance);
+  performance.now = () => now() + 2 * 60 * 60 * 1000;
+}"""
 
 Message = dict[str, Any]
 
@@ -132,6 +137,7 @@ class SharedSite(PageApi):
         page.locator("[data-testid=site-loading]").wait_for()
         page.locator("[data-testid=site-loading]").wait_for(state="detached")
         assert page.evaluate("siteState") == {"phase": "live"}, problems
+        page.workers[0].evaluate(AGE_TWO_HOURS)
         page.evaluate("relay => lend(relay)", self._relay("lend"))
         self._worker = self._lenders.get(timeout=HANG_S)
 

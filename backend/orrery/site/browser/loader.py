@@ -9,6 +9,7 @@ import json
 import marshal
 import os
 import sys
+import time
 from collections.abc import Callable, Iterator, Mapping
 from importlib import import_module
 from importlib.machinery import (
@@ -137,6 +138,8 @@ def install_from_javascript(contents: str, fetch: Callable[[str], Any]) -> Packs
     import_module("compression.zstd")  # from Pyodide's own files
     packs = install(json.loads(contents), _no_pack)
     packs.connect(fetch)
+    # A browser cannot measure CPU time. Pyodide gives the elapsed time instead, but that overflows after 36 minutes.
+    time.process_time = time.monotonic
     os.environ["PYDANTIC_DISABLE_PLUGINS"] = "1"  # the search for them leaves a file open
     import_module("pydantic").BaseModel.model_config["defer_build"] = True  # a start uses few of the models
     # FastAPI hides this warning itself, but a deferred build comes later.
