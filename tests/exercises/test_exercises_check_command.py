@@ -56,7 +56,9 @@ def mistakes(folder: Path, text: str, seeds: int) -> list[str]:
     return [line.removeprefix(f"{file}: ") for line in result.stdout.splitlines() if line.startswith(f"{file}: ")]
 
 
-def test_an_exercise_may_name_only_what_one_of_its_runs_has_or_a_rule_forbids(tmp_path: Path) -> None:
+@pytest.mark.parametrize("forks", [True, False], ids=["forked", "replayed"])
+def test_an_exercise_may_name_only_what_one_of_its_runs_has_or_a_rule_forbids(forks, tmp_path, monkeypatch) -> None:
+    monkeypatch.setattr("orrery.teaching.exercises.copies.has_fork", lambda: forks)
     task, field, name = mistakes(tmp_path, EXERCISE, 1)
     assert task.startswith("line 4: ") and "no field 'nmae'; did you mean 'name'?" in task
     assert field == "line 15: a: objects['deployments/web'].spec has no field 'pasued'; did you mean 'paused'?"

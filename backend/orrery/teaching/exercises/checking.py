@@ -64,7 +64,8 @@ def play_ways(exercise: Exercise, seed: int, only: str = "") -> PlayedWays:
     names = RunNames()
     try:
         run = ExerciseRun(Simulation(seed, cluster_of(exercise.start.cluster)))
-        with noting_names(run.simulation, names):
+        with noting_names(run.simulation, names) as include:
+            run.on_replay = include
             for _ in run.prepare(exercise):
                 pass
             if exercise.steps:

@@ -23,9 +23,17 @@ def copy_at(
     run: ExerciseRun, time_ns: int, steps: int | None = None, *, earlier: ExerciseRun | None = None
 ) -> ExerciseRun:
     """Replays the run up to a moment: from its beginning, or by continuing an `earlier` copy."""
-    copy = earlier or ExerciseRun(Simulation(run.simulation.seed, run.simulation.config, epoch_s=run.kernel.epoch_s))
+    copy = earlier or _at_start(run)
     inbox = copy.kernel.inbox
     inputs = takewhile(lambda item: item.time_ns <= time_ns, run.kernel.inbox.inputs.forwards(len(inbox.inputs)))
     inbox.replay(inputs, until_ns=time_ns, until_steps=steps)
     copy.kernel.now_ns = time_ns
+    return copy
+
+
+def _at_start(run: ExerciseRun) -> ExerciseRun:
+    """Returns a copy of the run before its first input."""
+    copy = ExerciseRun(Simulation(run.simulation.seed, run.simulation.config, epoch_s=run.kernel.epoch_s))
+    copy.on_replay = run.on_replay
+    run.on_replay(copy.simulation)
     return copy

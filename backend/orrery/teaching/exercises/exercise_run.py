@@ -26,11 +26,12 @@ _NOT_FOR_STUDENTS = {"start", "problem", "solutions", "cheats", "vary", "variant
 
 class ExerciseRun:
     """Prepares an exercise in a simulation, and handles the inputs of its attempt. `attempt` is None until the exercise
-    has begun; then `on_begin` is called."""
+    has begun; then `on_begin` is called. `on_replay` is called with each new simulation that will replay this one."""
 
     def __init__(self, simulation: Simulation, on_begin: Callable[[], object] = lambda: None) -> None:
         self.simulation, self.kernel, self._on_begin = simulation, simulation.kernel, on_begin
         self.attempt: ExerciseAttempt | None = None
+        self.on_replay: Callable[[Simulation], object] = lambda copy: None
         self._performer: Performer | None = None  # of the last step of a chapter that had actions
         handlers: dict[str, Callable[[Any], object]] = {
             BEGIN: self._begin, COPY: self._become_copy, OWN_ACTIONS: self._mute,

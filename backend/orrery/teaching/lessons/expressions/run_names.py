@@ -1,7 +1,7 @@
-"""Notes the objects, apps and hosts that a run has at any time, also in its forked copies."""
+"""Notes the objects, apps and hosts that a run has at any time, also in its copies."""
 
 import tempfile
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
@@ -32,8 +32,11 @@ def merged(all_names: Iterable[RunNames]) -> RunNames:
 
 
 @contextmanager
-def noting_names(run: Simulation, names: RunNames) -> Iterator[None]:
-    """Adds a run's names to `names` at the end. They pass through a file, which the forks of this process share."""
+def noting_names(run: Simulation, names: RunNames) -> Iterator[Callable[[Simulation], None]]:
+    """Adds a run's names to `names` at the end, and yields a function that includes a replayed copy of the run.
+
+    Forks are included without it: the names pass through a file, which they share with this process.
+    """
     seen: set[tuple[str, str]] = set()
     with tempfile.TemporaryFile("a+b", buffering=0) as file:
         def note(_: EtcdApplied | None, before: Stored | None, after: Stored | None) -> None:
@@ -42,10 +45,13 @@ def noting_names(run: Simulation, names: RunNames) -> Iterator[None]:
                     seen.add(each)
                     file.write(orjson.dumps(each) + b"\n")
 
-        for stored in run.projections.objects.by_key.values():
-            note(None, None, stored)
-        run.projections.objects.watch(note)
-        yield
+        def include(watched: Simulation) -> None:
+            for stored in watched.projections.objects.by_key.values():
+                note(None, None, stored)
+            watched.projections.objects.watch(note)
+
+        include(run)
+        yield include
         file.seek(0)
         names.found.update((what, name) for what, name in map(orjson.loads, file.read().splitlines()))
     names.found.update(("host", name) for name in run.kernel.hosts)
