@@ -173,6 +173,7 @@ clean: ## delete everything that was built or installed here
 GET_PYTHON = $(if $(filter Darwin,$(shell uname)),with 'brew install python@3.13',on Debian 12 or Ubuntu 24.04 with 'sudo apt-get install python3-venv')
 
 $(PY):
+	@[ ! -d $(VENV)/Scripts ] || { echo "$(VENV) was made on Windows: give Windows and WSL a clone each, or delete that folder." >&2; exit 1; }
 	@$(or $(PYTHON),false) -c 'import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))' 2>/dev/null || { echo "Orrery needs Python 3.11 to 3.14 with the 'venv' module, but none was found: install one ($(GET_PYTHON)), name it with 'make PYTHON=/path/to/python3', or use 'uv run start.py', which downloads one." >&2; exit 1; }
 	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "This Python has no 'venv' module: on Debian or Ubuntu run 'sudo apt-get install python3-venv', then run make again." >&2; exit 1; }
 	$(PYTHON) -m venv $(VENV)

@@ -52,6 +52,8 @@ UNREACHABLE = re.compile(
 UNTRUSTED = re.compile(r"invalid peer certificate|CERTIFICATE_VERIFY_FAILED|SELF_SIGNED_CERT|UNABLE_TO_(GET|VERIFY)_")
 CERTIFICATE_VARIABLES = {"pip": "PIP_CERT", "uv": "SSL_CERT_FILE", "npm": "NODE_EXTRA_CA_CERTS"}
 NO_PYTHON = re.compile(r"No interpreter found|No download found|Failed to download.*cpython-", re.DOTALL)
+NO_SYMLINKS = re.compile(r"failed to symlink|syscall symlink")
+UNUSABLE_IN_PATHS = re.compile(r"[#?]")  # Vite reads a path as a URL
 
 
 def get_metadata_hook() -> type:
@@ -83,6 +85,8 @@ def make_bundle() -> None:
     stamp = digest(bundle_sources())
     if not FRONTEND.is_dir() or is_current(BUNDLE, stamp):
         return
+    if found := UNUSABLE_IN_PATHS.search(str(ROOT)):
+        fail(f"the page cannot be built in {ROOT}, because that path contains '{found[0]}': rename or move the folder.")
     say("building the browser bundle (about half a minute, once)")
     # --include=dev: the compilers are development dependencies, which NODE_ENV=production would leave out.
     install([*npm_command(), "ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund", *NPM_WAITS], "npm")
@@ -144,6 +148,8 @@ def diagnosis(output: str, tool: str) -> str:
     registry, mirror = REGISTRIES[tool]
     if NO_PYTHON.search(output):
         return f"uv could neither find nor download Python 3.11 to 3.14: {python_remedy()}"
+    if NO_SYMLINKS.search(output):
+        return "this disk does not support symlinks: move Orrery's folder to your computer's own disk"
     if UNTRUSTED.search(output):
         trust = setting(CERTIFICATE_VARIABLES[tool], "FILE")
         return f"the certificate of {registry} is not trusted: use another network, or trust your proxy's with {trust}"

@@ -6,7 +6,7 @@
     uv run start.py            start the demo shop; further options go to `orrery serve`
     uv run start.py --test     run the tests that work on every system; further options go to pytest
 
-This file also runs on a Python that is too old for Orrery. uv then finds or downloads a suitable one.
+This file also runs on Python 3.8 to 3.10, which are too old for Orrery. uv then finds or downloads a suitable one.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from hatch_build import EXTRACTOR, ROOT, STAMP, bundle_sources, digest, fail, in
 
 VENV = ROOT / ".venv"
 PYTHON = VENV / ("Scripts/python.exe" if os.name == "nt" else "bin/python")
+OTHER_SYSTEMS_PROGRAMS = VENV / ("bin" if os.name == "nt" else "Scripts")
 # Relative to ROOT, because uv splits the path of a constraints file at spaces.
 RUN_LOCK, DEV_LOCK = "requirements/run.txt", "requirements/dev.txt"
 TEST_TOOLS = ("pytest", "hypothesis", "httpx")
@@ -58,15 +59,22 @@ def has_environment() -> bool:
 
 def create_environment(uv: str) -> None:
     """Creates .venv with a suitable Python, which uv downloads if necessary."""
-    # Some locked packages have no wheels for 32-bit or ARM Windows. The latter emulates x86-64.
-    lacks_wheels = sysconfig.get_platform() in ("win32", "win-arm64")
-    wanted = "cpython-3.13-windows-x86_64-none" if lacks_wheels else ">=3.11,<3.15"
-    command = [uv, "venv", "--no-project", "--python", wanted, str(VENV)]
+    if OTHER_SYSTEMS_PROGRAMS.is_dir():
+        fail(f"{VENV} was made on another system: give Windows and WSL a clone each, or delete that folder.")
+    command = [uv, "venv", "--no-project", "--python", wanted_python(), str(VENV)]
     if (VENV / "pyvenv.cfg").exists():
         say(f"replacing {VENV}, whose Python does not work here")
         command.append("--clear")
     say("setting up Python")
     install(command, "uv")
+
+
+def wanted_python() -> str:
+    """Returns the Python to ask uv for: the one that runs this script, if it is suitable."""
+    # Some locked packages have no wheels for 32-bit or ARM Windows. The latter emulates x86-64.
+    if sysconfig.get_platform() in ("win32", "win-arm64"):
+        return "cpython-3.13-windows-x86_64-none"
+    return sys.executable if (3, 11) <= sys.version_info < (3, 15) else ">=3.11,<3.15"
 
 
 def install_orrery(pip_install: list[str]) -> None:

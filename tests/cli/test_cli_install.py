@@ -47,18 +47,40 @@ def test_make_gives_a_mac_no_advice_for_debian(tmp_path):
     ("npm", "npm error code SELF_SIGNED_CERT_IN_CHAIN", "$env:NODE_EXTRA_CA_CERTS"),
     ("pip", "(from versions: none)", "$env:PIP_INDEX_URL"), ("uv", "Failed to download `x/cpython-3.14`", "winget"),
     ("npm", "src/a.ts: Unexpected token", "npm failed"), ("uv", "there is no version of a==1", "is filtered"),
+    ("uv", "cause: failed to symlink file from a to b", "own disk"), ("npm", "npm error syscall symlink", "own disk"),
 ])
 def test_an_installers_failure_has_a_remedy_for_powershell(tool, output, remedy, build, monkeypatch):
     monkeypatch.setattr(sys, "platform", "win32")
     assert remedy in build["diagnosis"](output, tool)
 
 
+def copy_installers(folder):
+    for name in ("start.py", "hatch_build.py", "Makefile", "pyproject.toml", "requirements/run.txt",
+                 "frontend/package.json", "backend/orrery/machinery/extract.py"):
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(ROOT / name, folder / name)
+
+
+@pytest.mark.parametrize("name", ["C#", "why?"])
+def test_a_path_in_which_the_page_cannot_be_built_is_named(name, tmp_path):
+    copy_installers(tmp_path / name)
+    with pytest.raises(SystemExit, match=f"contains '[{name[-1]}]': rename"):
+        runpy.run_path(tmp_path / name / "hatch_build.py")["make_bundle"]()
+
+
+@pytest.mark.parametrize("command", [[sys.executable, "start.py"], ["make", "run"]], ids=["uv", "make"])
+def test_wsl_leaves_the_environment_of_windows_alone(command, tmp_path):
+    copy_installers(tmp_path)
+    (tmp_path / ".venv/Scripts").mkdir(parents=True)
+    (tmp_path / ".venv/pyvenv.cfg").write_text("home = C:")
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.returncode != 0 and "give Windows and WSL a clone each" in done.stderr
+    assert sorted(os.listdir(tmp_path / ".venv")) == ["Scripts", "pyvenv.cfg"]
+
+
 @pytest.mark.integration
 def test_a_blocked_registry_gives_one_sentence(tmp_path):
-    for name in ("start.py", "hatch_build.py", "pyproject.toml", "requirements/run.txt",
-                 "backend/orrery/machinery/extract.py"):
-        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copy(ROOT / name, tmp_path / name)
+    copy_installers(tmp_path)
     blocked = {"UV_DEFAULT_INDEX": f"http://127.0.0.1:{free_port()}", "UV_HTTP_RETRIES": "0", "UV_NO_CACHE": "1"}
     done = subprocess.run(
         ["uv", "run", "start.py"], cwd=tmp_path, env=os.environ | blocked, capture_output=True, text=True, check=False
