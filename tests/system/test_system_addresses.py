@@ -15,10 +15,12 @@ WSL_2 = "6.6.87.2-microsoft-standard-wsl2"
       "Wi-Fi": "192.168.0.7", "Bluetooth": "169.254.1.1"}, "10.1.1.5", ["Wi-Fi", "이더넷", "이더넷 2"]),
     ({"Wi-Fi": "10.0.0.7", "Local Area Connection* 2": "192.168.137.1"}, "", ["Local Area Connection* 2", "Wi-Fi"]),
     ({"vEthernet (External)": "10.0.0.7", "unplugged": "10.0.1.7"}, "", ["vEthernet (External)"]),
-    ({"lo0": "127.0.0.1", "utun4": "10.8.0.2", "en0": "192.168.0.7"}, "10.8.0.2", ["en0", "utun4"]),
+    ({"lo0": "127.0.0.1", "utun4": "10.8.0.2", "bridge100": "192.168.64.1", "vnic0": "10.211.55.2",
+      "en0": "192.168.0.7"}, "10.8.0.2", ["en0", "bridge100", "utun4"]),
+    ({"en5": "10.0.0.7", "bridge100": "192.168.2.1"}, "10.0.0.7", ["bridge100", "en5"]),
     ({"lo": "10.255.255.254", "docker0": "172.17.0.1", "tailscale0": "100.64.0.1", "wlp3s0": "10.0.0.7"}, "",
      ["wlp3s0", "tailscale0"]),
-], ids=["Windows", "hotspot", "Hyper-V", "Mac with a VPN", "Linux"])
+], ids=["Windows", "hotspot", "Hyper-V", "Mac with a VPN", "Mac as a hotspot", "Linux"])
 def test_the_likeliest_address_comes_first(interfaces, routed, offered, monkeypatch):
     use_network(monkeypatch, interfaces, routed=routed, down=["unplugged"])
     assert [each.interface for each in invitation(HostNames("0.0.0.0")).hosts] == offered

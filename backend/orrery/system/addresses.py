@@ -19,11 +19,12 @@ Isolation = Literal["wsl", "container"]
 # These interfaces lead only to this machine's own containers and virtual machines.
 INTERNAL = re.compile(
     r"lo\d*$|loopback|docker|podman|cni|flannel|br-[0-9a-f]{12}|veth(?!ernet)|virbr|lx[cd]br|vmnet|vboxnet|vmware"
-    r"|virtualbox|vethernet \((wsl|default switch|nat|docker)", re.IGNORECASE,
+    r"|virtualbox|vnic|vmenet|vethernet \((wsl|default switch|nat|docker)", re.IGNORECASE,
 )
 TUNNEL = re.compile(r"u?tun|tap|wg|ppp|ipsec|zt|cscotun|.*(vpn|tailscale|zerotier|wireguard|warp)", re.IGNORECASE)
 WIRELESS = re.compile(r"wl|.*(wi-?fi|wireless|무선)", re.IGNORECASE)
-HOTSPOTS = ("192.168.137.1", "10.42.0.1")  # when Windows or NetworkManager shares its connection
+HOTSPOTS = ("192.168.137.1", "192.168.2.1", "10.42.0.1")  # when Windows, macOS or NetworkManager shares its connection
+BRIDGE = re.compile(r"br(idge)?\d")  # usually for virtual machines, but it may include a real network
 OUTSIDE = ("203.0.113.1", 9)  # reserved for documentation, so only the default route leads there
 
 
@@ -34,10 +35,11 @@ class InterfaceAddress(NamedTuple):
 
 
 def network_addresses() -> list[InterfaceAddress]:
-    """Returns this machine's IPv4 addresses: a hotspot first, then Wi-Fi, then the default route, and VPNs last."""
+    """Returns this machine's IPv4 addresses: a hotspot, Wi-Fi and the default route first, bridges and VPNs last."""
     routed = _routed_address()
     return sorted(_addresses(), key=lambda each: (
         each.is_tunnel, each.address not in HOTSPOTS, not WIRELESS.match(each.interface), each.address != routed,
+        bool(BRIDGE.match(each.interface)),
     ))
 
 
