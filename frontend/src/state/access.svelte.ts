@@ -15,6 +15,7 @@ export type Need = (typeof NEEDS)[number];
 
 const MARK = '#present=';
 const CHOSEN_ADDRESS = 'orrery.joinAddress';
+const RETRY_MS = 2000;
 
 /** The presenter's secret in the page's address. It is removed from there, so that a projector does not show it. */
 export function takeSecret(): string | null {
@@ -39,6 +40,7 @@ class Access {
   /** The dialog that asks for a student's code is open. */
   enteringCode = $state(false);
   private chosenAddress = $state.raw(keptValue(CHOSEN_ADDRESS));
+  private retry: ReturnType<typeof setTimeout> | undefined;
 
   /** The address to show the class: the presenter's choice while the server has it, or else the server's best guess. */
   get joinAddress(): string {
@@ -117,9 +119,15 @@ class Access {
     }
   }
 
+  /** Reads the role. A page that does not know its role yet keeps asking until the server answers. */
   async load(): Promise<void> {
-    this.view = await api.access();
-    this.isKnown = true;
+    try {
+      this.view = await api.access();
+      this.isKnown = true;
+    } finally {
+      clearTimeout(this.retry);
+      if (!this.isKnown) this.retry = setTimeout(() => void this.load().catch(() => undefined), RETRY_MS);
+    }
   }
 
   async leave(): Promise<void> {
