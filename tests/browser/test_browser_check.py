@@ -79,3 +79,13 @@ def test_an_object_that_is_not_checked_is_counted_and_listed(stage):
     stage.expect(lambda: "objects: 1 not checked" in stage.text("check-coverage"))
     stage.expect(lambda: "HelmRelease shop (cart.yaml:1)" in stage.text("check-unchecked"))
     assert stage.violations("main") == []
+
+
+@pytest.mark.needs_server("a site can always run checks")
+def test_a_server_that_cannot_check_says_so_before_anyone_picks_files(stage):
+    view = stage.server.get("/api/access")[1] | {"check_refusal": "Use WSL."}
+    stage.page.route("**/api/access*", lambda route: route.fulfill(json=view))
+    stage.open()
+    stage.go("check")
+    stage.wait("the reason", lambda: stage.shown("check-refusal") == "Use WSL.")
+    assert stage.part("check-example").count() == 0

@@ -3,6 +3,7 @@
 import base64
 import csv
 import ssl
+import sys
 from contextlib import closing, suppress
 from pathlib import Path
 
@@ -110,6 +111,7 @@ def test_a_class_is_taught_killed_resumed_and_graded(tmp_path, monkeypatch):
         presenter, student = Member(server, presents=True), Member(server)
         script = student.http.get("/").text.partition('type="module"')[2].partition('src="')[2].partition('"')[0]
         assert student.http.get(script).headers["content-type"].startswith("text/javascript")
+        assert ("WSL" in str(presenter.http.get("/api/access").json()["check_refusal"])) == (sys.platform == "win32")
         create_pod_with_real_clients(presenter, etcd_port)
         post(presenter, "control", action="pause")  # under Wine, even an idle run takes much of a core
         branch_and_delete(presenter, folder / "data/orrery/runs")

@@ -26,6 +26,7 @@ class AccessView(Model):
     is_shared: bool             # the server was started for other devices, even if they cannot reach it
     addresses: tuple[JoinAddress, ...]  # all that the presenter can choose from, starting with `address`
     address_advice: DisplayText  # what is needed if there is no address
+    check_refusal: DisplayText  # why this server cannot run checks; "": it can
     student_id: str             # in the class list; "" without a code
     needs_code: bool            # to vote and to do exercises
     has_listed_name: bool       # the name cannot be changed

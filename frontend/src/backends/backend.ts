@@ -15,6 +15,7 @@ export const WITHOUT_CLASS: AccessView = {
   is_shared: false,
   addresses: [],
   address_advice: '',
+  check_refusal: '',
   student_id: '',
   needs_code: false,
   has_listed_name: false,

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 6cf06505729bd493fcb73cdfcb588eef77c001175a4de66f5caee9f065385942
+// schema sha256 395dd4647d54977124b05f6be35c576a629d71cb384af0c72acabb37506234d7
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -75,6 +75,7 @@ export interface AccessView {
   address: string;
   address_advice: Words | string;
   addresses: JoinAddress[];
+  check_refusal: Words | string;
   has_listed_name: boolean;
   is_class: boolean;
   is_shared: boolean;

@@ -14,6 +14,7 @@
   import { nameAmong, shownIn } from './report';
 
   const { input, report, progress, applied } = $derived(checking);
+  const refusal = $derived(access.may('present') ? localize(access.view.check_refusal) : t('check.onlyPresenter'));
   const shown = $derived(report && shownIn(report, checking.chosen));
   const name = $derived(input?.is_example ? t('check.shop') : (input?.name ?? ''));
   const isWhole = $derived(report !== null && report.is_final && !checking.isOutdated);
@@ -40,7 +41,7 @@
   });
 
   function drop(event: DragEvent): void {
-    if (!event.dataTransfer?.files.length || !access.may('present')) return;
+    if (!event.dataTransfer?.files.length || refusal) return;
     event.preventDefault();
     void checking.take(droppedIn(event.dataTransfer));
   }
@@ -54,8 +55,8 @@
   aria-label={t('view.check')}
   data-testid="check-view"
 >
-  {#if !access.may('present')}
-    <p class="empty muted">{t('check.onlyPresenter')}</p>
+  {#if refusal}
+    <p class="empty muted" data-testid="check-refusal">{refusal}</p>
   {:else if !input}
     <DropZone />
   {:else}

@@ -16,6 +16,7 @@ from orrery.server.web.access.hosts import host_in
 from orrery.server.web.access.invitation import invitation, is_for_others
 from orrery.server.web.access.log import note
 from orrery.server.web.access.people import ClassRole, Person, person_of
+from orrery.server.web.api import checks
 from orrery.server.web.api.forwarding import branch_of
 from orrery.server.web.reading import read_step_run
 from orrery.server.web.viewers import Viewers
@@ -108,7 +109,7 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
             refusal=localize(REFUSALS[person.role]), address=offered[0].url if offered else "",
             is_shared=guard.hosts.is_shared or bool(offered), addresses=tuple(offered), address_advice=localize(advice),
             student_id=person.student_id, needs_code=people.needs_code(person),
-            has_listed_name=bool(people.listed_name(person)),
+            has_listed_name=bool(people.listed_name(person)), check_refusal=localize(checks.refusal()),
         )
 
     def addresses_for_others(request: Request, person: Person) -> tuple[list[JoinAddress], str]:

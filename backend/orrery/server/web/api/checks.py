@@ -27,6 +27,11 @@ _NEEDS_WSL = localized(
 )
 
 
+def refusal() -> str:
+    """Returns why this server cannot run checks, or "" if it can."""
+    return "" if features.IS_UNIX else _NEEDS_WSL
+
+
 def add(api: APIRouter, most_bytes: int) -> None:
     """`most_bytes`: the memory for one check."""
     places = asyncio.Semaphore(MOST_AT_ONCE)
@@ -38,8 +43,8 @@ def add(api: APIRouter, most_bytes: int) -> None:
         return StreamingResponse(lines(await request.body()), media_type="application/x-ndjson", headers=headers)
 
     async def lines(body: bytes) -> AsyncIterator[bytes]:
-        if not features.IS_UNIX:
-            yield _error_line(_NEEDS_WSL)
+        if reason := refusal():
+            yield _error_line(reason)
             return
         try:
             await asyncio.wait_for(places.acquire(), WAITS_S)
