@@ -15,6 +15,8 @@ from waiting import HANG_S
 from orrery.bench.ports import free_port
 from orrery.cli import application
 
+needs_full_disk = pytest.mark.skipif(not Path("/dev/full").exists(), reason="this system has no /dev/full")
+
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 READERS = {
     "--config": ["run", "--for", "1s", "--config"],
@@ -80,7 +82,10 @@ def test_files_saved_by_windows_are_read(
 @pytest.mark.parametrize(
     ("arguments", "sentence"),
     [
-        (["run", "--for", "1s", "--trace", "/dev/full"], "/dev/full cannot be written: No space left on device."),
+        pytest.param(
+            ["run", "--for", "1s", "--trace", "/dev/full"], "/dev/full cannot be written: No space left on device.",
+            marks=needs_full_disk,
+        ),
         (["run", "--for", "1s", "--trace", "folder"], "--trace folder cannot be written: Is a directory."),
         (["run", "--for", "99999999999999h"], "a run can last 2501h at most."),
     ],
@@ -115,7 +120,7 @@ def test_an_internal_error_is_one_sentence_too(
     )
 
 
-@pytest.mark.skipif(not Path("/dev/full").exists(), reason="this system has no /dev/full")
+@needs_full_disk
 def test_a_full_disk_and_a_closed_output_leave_no_traceback() -> None:
     for where, code in (("> /dev/full", 2), (">&-", 0), ("| head -c1", 0)):
         done = subprocess.run(
