@@ -3,6 +3,7 @@
 import asyncio
 import json
 import os
+import shlex
 import subprocess
 import sys
 
@@ -13,11 +14,15 @@ from waiting import HANG_S
 
 from orrery.cli.application import run as orrery
 from orrery.cli.headless import PipeReader, started
+from orrery.cli.options import read_config
+from orrery.machinery.encoding.text import read_text
 from orrery.machinery.portable import utc_time
+from orrery.run.script import read_script
 from orrery.server.web import pki, server
 from orrery.server.web.api import checks
 from orrery.server.web.page_files import PageFiles
 from orrery.system import browsers, console, features
+from orrery.teaching.lessons.reading import LessonError, read
 
 ECHOING_BROWSER = """
 import os, sys
@@ -28,6 +33,18 @@ for argument in sys.argv:
         ends = [msvcrt.open_osfhandle(int(each), 0) for each in argument.partition("=")[2].split(",")]
 os.write(ends[1], os.read(ends[0], 100))
 """
+LOGGING_SERVER = """
+import sys
+from orrery.cli.start_message import log_actions
+from orrery.server.web.access.log import note
+log_actions()
+for number in range(2000):
+    note("student", "POST", number, "x" * 200)
+print("still serving", flush=True)
+sys.stdin.read()
+"""
+CONFIG_MAP = "{apiVersion: v1, kind: ConfigMap, metadata: {name: found}}"
+LESSON = "{format: lesson/1, title: A, parts: [{title: A, minutes: 1, steps: [{say: A, do: [apply: '%s']}]}]}"
 
 
 def ask(app, method, path):
@@ -72,6 +89,39 @@ def test_patterns_are_expanded_for_windows_shells(tmp_path, monkeypatch):
     monkeypatch.setattr(sys, "platform", "win32")
     unchanged = ["*.csv", "http://a/?b#c", "[1] c.json"]
     assert console.expanded(["[1]*.json", *unchanged]) == ["[1] a.json", "[1] b.json", *unchanged]
+
+
+def test_files_name_other_files_with_backslashes_on_every_system(tmp_path):
+    (tmp_path / "앱").mkdir()
+    for name, text in {
+        "앱/설정 1.yaml": CONFIG_MAP, "script.yaml": r"[{at: 1s, apply: 앱\설정 1.yaml}]",
+        "앱/a.yaml": "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, parallelism: 3}",
+        "cluster.yaml": r"{apiVersion: orrery.dev/v1, kind: Cluster, scheduler: .\앱\a.yaml}",
+    }.items():
+        (tmp_path / name).write_text(text, encoding="utf-8")
+    assert "found" in str(read_script(tmp_path / "script.yaml"))
+    assert read_config(tmp_path / "cluster.yaml").scheduler["parallelism"] == 3
+    assert "found" in read(LESSON % r"앱\설정 1.yaml", tmp_path).lesson.model_dump_json()
+    with pytest.raises(LessonError, match="no such file in the lesson's folder"):
+        read(LESSON % r"..\script.yaml", tmp_path / "앱")
+
+
+def test_a_folder_is_not_reported_as_a_lack_of_permission(tmp_path):
+    with pytest.raises(IsADirectoryError):
+        read_text(tmp_path)
+
+
+def test_a_suggested_command_quotes_a_name_with_spaces(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    assert orrery(["lesson", "new", "내 수업.yaml"]) == 0
+    assert [shlex.split(line)[-1] for line in capsys.readouterr().out.splitlines()[1:]] == ["내 수업.yaml"] * 2
+
+
+def test_a_paused_console_neither_stops_the_server_nor_loses_lines():
+    pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+    with subprocess.Popen([sys.executable, "-c", LOGGING_SERVER], **pipes) as process:
+        assert PipeReader(os.dup(process.stdout.fileno())).read(HANG_S).startswith(b"still serving")
+        assert [int(process.stderr.readline().split()[-2]) for _ in range(2000)] == list(range(2000))
 
 
 def test_a_computer_may_have_a_korean_name(tmp_path, monkeypatch):

@@ -1,6 +1,8 @@
 """What `orrery serve` prints when the server is ready."""
 
 import logging
+from logging.handlers import QueueHandler, QueueListener
+from queue import Queue
 from typing import TYPE_CHECKING
 
 import click
@@ -9,6 +11,8 @@ from orrery.system import features
 
 if TYPE_CHECKING:
     from orrery.server.web.server import ServerOptions
+
+MOST_WAITING_LINES = 10_000  # of the log; after that, the server waits for the terminal
 
 
 def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
@@ -63,11 +67,21 @@ def tell_presenter(options: "ServerOptions", secret: str) -> str:
     return private
 
 
+class _WaitingQueueHandler(QueueHandler):
+    """Waits for room in a full queue, so that no line is lost."""
+
+    queue: Queue[logging.LogRecord]
+
+    def enqueue(self, record: logging.LogRecord) -> None:
+        self.queue.put(record)
+
+
 def log_actions() -> None:
-    """Writes who does what to the terminal."""
-    handler = logging.StreamHandler()
+    """Writes who does what to the terminal, from a thread: a Windows console blocks writers while text is selected."""
+    handler, lines = logging.StreamHandler(), Queue[logging.LogRecord](MOST_WAITING_LINES)
     handler.setFormatter(logging.Formatter("%(asctime)s %(message)s"))
+    QueueListener(lines, handler).start()
     log = logging.getLogger("orrery.access")
-    log.addHandler(handler)
+    log.addHandler(_WaitingQueueHandler(lines))
     log.setLevel(logging.INFO)
     log.propagate = False

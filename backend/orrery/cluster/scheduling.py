@@ -15,7 +15,7 @@ from orrery.cluster.config import ClusterConfig
 from orrery.cluster.document import ConfigError, Field, read_documents
 from orrery.cluster.named_files import NamedFiles
 from orrery.machinery.encoding.documents import DocumentError, read_document
-from orrery.machinery.encoding.text import NotText, read_text
+from orrery.machinery.encoding.text import NotText, mentioned_path, read_text
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.configuration import API_VERSION, KIND, ConfigurationError, enabling, parse_configuration
 from orrery.scheduler.custom.loading import PluginError, PluginFile, keep, plugins_of
@@ -70,7 +70,7 @@ def _plugin_file(found: Field, base: Path | None) -> PluginFile:
     found.done()
     if base is None:
         raise file.error("files cannot be read here; pass it with --scheduler-plugin")
-    path = base / file.text()
+    path = mentioned_path(base, file.text())
     try:
         return keep(path.name, read_text(path))
     except (OSError, NotText) as error:
@@ -94,7 +94,7 @@ def named_file(found: Field, base: Path | None, files: Files = ()) -> dict[str, 
     """The document in a file, whose name is relative to the file that mentions it."""
     if base is None:
         raise found.error(f"files cannot be read here; write the {KIND} inline")
-    path = base / found.text()
+    path = mentioned_path(base, found.text())
     try:
         documents = read_documents(read_text(path))
     except OSError as error:

@@ -27,7 +27,7 @@ from typing import Any
 
 from orrery.kernel.faults import find_fault
 from orrery.machinery.encoding.documents import read_document, read_documents
-from orrery.machinery.encoding.text import read_text
+from orrery.machinery.encoding.text import mentioned_path, read_text
 from orrery.machinery.time import duration_setting
 
 VERBS = ("apply", "fault", "scale", "delete", "run", "addWorker", "removeWorker")
@@ -108,7 +108,7 @@ def _fault(name: object, given: Mapping[str, Any], place: str) -> dict[str, Any]
 def _documents(what: object, place: str, folder: Path) -> list[dict[str, Any]]:
     if isinstance(what, str):
         try:
-            loaded = read_documents(read_text(folder / what))
+            loaded = read_documents(read_text(mentioned_path(folder, what)))
         except OSError as error:
             raise ScriptError(f"{place}: {what} cannot be read: {error.strerror}") from None
         except ValueError as error:

@@ -1,6 +1,7 @@
 """`orrery lesson`."""
 
 import json
+import shlex
 from pathlib import Path
 
 import click
@@ -41,7 +42,8 @@ def new(file: Path) -> None:
             file.unlink()
         raise
     file.with_name(SCHEMA_FILE).write_text(_schema(), encoding="utf-8")
-    click.echo(f"Wrote {file} and {SCHEMA_FILE}. Next: 'orrery lesson check {file}', 'orrery serve --lesson {file}'.")
+    name = shlex.quote(str(file))  # PowerShell reads these quotes too
+    click.echo(f"Wrote {file} and {SCHEMA_FILE}. Next:\n  orrery lesson check {name}\n  orrery serve --lesson {name}")
 
 
 @command.command()

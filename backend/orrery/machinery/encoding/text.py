@@ -4,6 +4,7 @@ a Korean Windows call "ANSI". The page has the same rule in ``model/textFile.ts`
 from __future__ import annotations
 
 import codecs
+import errno
 import os
 import re
 from contextlib import suppress
@@ -58,8 +59,15 @@ def _looks_korean(data: bytes) -> bool:
     return sum(1 if min(pair[0]) >= 0xA1 else -1 for pair in _TWO_BYTES.finditer(data)) > 0
 
 
+def mentioned_path(folder: Path, name: str) -> Path:
+    """Returns the path that a file in `folder` means by a name. A backslash separates folders on every system."""
+    return folder / name if os.path.exists(folder / name) else folder / name.replace("\\", "/")
+
+
 def read_text(path: Path, max_bytes: int = MAX_BYTES) -> str:
     """The text of a file. Raises OSError and NotText."""
+    if os.path.isdir(path):  # Windows would say "Permission denied"
+        raise IsADirectoryError(errno.EISDIR, os.strerror(errno.EISDIR), str(path))
     with path.open("rb") as file:
         size = os.fstat(file.fileno()).st_size  # 0 for pipes and devices
         data = file.read(max_bytes + 1) if size <= max_bytes else b""

@@ -14,7 +14,7 @@ from orrery.kernel.faults import find_fault
 from orrery.kernel.localized import error_message
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.encoding.documents import DocumentError, locate_documents, read_documents
-from orrery.machinery.encoding.text import NotText, read_text
+from orrery.machinery.encoding.text import NotText, mentioned_path, read_text
 from orrery.machinery.time import duration_setting
 from orrery.teaching.lessons import showing
 from orrery.teaching.lessons.actions import LONGEST_WAIT_NS
@@ -198,7 +198,7 @@ class _Files:
                     "a lesson opened on the page cannot read other files: paste the contents here, or use --lesson",
                     "페이지에서 연 수업은 다른 파일을 읽을 수 없습니다. 내용을 여기에 쓰거나 --lesson을 쓰세요",
                 ))
-            path = (self._folder / name).resolve()
+            path = mentioned_path(self._folder, name).resolve()
             if not path.is_relative_to(self._folder.resolve()) or not path.is_file():
                 raise ValueError(localized(
                     "there is no such file in the lesson's folder", "수업의 디렉터리에 그런 파일이 없습니다"
