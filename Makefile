@@ -176,7 +176,7 @@ $(PY):
 	@[ ! -d $(VENV)/Scripts ] || { echo "$(VENV) was made on Windows: give Windows and WSL a clone each, or delete that folder." >&2; exit 1; }
 	@$(or $(PYTHON),false) -c 'import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))' 2>/dev/null || { echo "Orrery needs Python 3.11 to 3.14 with the 'venv' module, but none was found: install one ($(GET_PYTHON)), name it with 'make PYTHON=/path/to/python3', or use 'uv run start.py', which downloads one." >&2; exit 1; }
 	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "This Python has no 'venv' module: on Debian or Ubuntu run 'sudo apt-get install python3-venv', then run make again." >&2; exit 1; }
-	$(PYTHON) -m venv $(VENV)
+	@$(PYTHON) -m venv $(VENV) && [ -e $(PY) ] || { echo "$(VENV) could not be created: delete that folder, make sure that this disk supports symlinks, and run make again." >&2; exit 1; }
 
 # An environment that an earlier release has made has the same files under the distribution name "orrery".
 REMOVE_OLD_NAME = $(if $(wildcard $(VENV)/lib/*/site-packages/orrery-[0-9]*.dist-info),$(BIN)/pip uninstall --quiet --yes orrery)

@@ -65,6 +65,8 @@ def create_environment(uv: str) -> None:
     if (VENV / "pyvenv.cfg").exists():
         say(f"replacing {VENV}, whose Python does not work here")
         command.append("--clear")
+    else:
+        command.append("--allow-existing")  # an attempt that failed may have left some files
     say("setting up Python")
     install(command, "uv")
 

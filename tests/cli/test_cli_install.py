@@ -78,9 +78,20 @@ def test_wsl_leaves_the_environment_of_windows_alone(command, tmp_path):
     assert sorted(os.listdir(tmp_path / ".venv")) == ["Scripts", "pyvenv.cfg"]
 
 
+def test_make_explains_an_environment_whose_python_is_gone(tmp_path):
+    copy_installers(tmp_path)
+    (tmp_path / ".venv/bin").mkdir(parents=True)
+    for name in ("python", "python3"):
+        (tmp_path / ".venv/bin" / name).symlink_to(tmp_path / "uninstalled")
+    command = ["make", "run", f"PYTHON={sys.executable}"]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.returncode != 0 and ".venv could not be created: delete that folder" in done.stderr
+
+
 @pytest.mark.integration
 def test_a_blocked_registry_gives_one_sentence(tmp_path):
     copy_installers(tmp_path)
+    (tmp_path / ".venv/bin").mkdir(parents=True)  # left by a failed attempt
     blocked = {"UV_DEFAULT_INDEX": f"http://127.0.0.1:{free_port()}", "UV_HTTP_RETRIES": "0", "UV_NO_CACHE": "1"}
     done = subprocess.run(
         ["uv", "run", "start.py"], cwd=tmp_path, env=os.environ | blocked, capture_output=True, text=True, check=False
