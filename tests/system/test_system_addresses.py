@@ -17,7 +17,7 @@ WSL_2 = "6.6.87.2-microsoft-standard-wsl2"
     ({"vEthernet (External)": "10.0.0.7", "unplugged": "10.0.1.7"}, "", ["vEthernet (External)"]),
     ({"lo0": "127.0.0.1", "utun4": "10.8.0.2", "bridge100": "192.168.64.1", "vnic0": "10.211.55.2",
       "en0": "192.168.0.7"}, "10.8.0.2", ["en0", "bridge100", "utun4"]),
-    ({"en5": "10.0.0.7", "bridge100": "192.168.2.1"}, "10.0.0.7", ["bridge100", "en5"]),
+    ({"feth1": "10.147.17.5", "en5": "10.0.0.7", "bridge100": "192.168.2.1"}, "", ["bridge100", "en5", "feth1"]),
     ({"lo": "10.255.255.254", "docker0": "172.17.0.1", "tailscale0": "100.64.0.1", "wlp3s0": "10.0.0.7"}, "",
      ["wlp3s0", "tailscale0"]),
 ], ids=["Windows", "hotspot", "Hyper-V", "Mac with a VPN", "Mac as a hotspot", "Linux"])

@@ -21,7 +21,7 @@ INTERNAL = re.compile(
     r"lo\d*$|loopback|docker|podman|cni|flannel|br-[0-9a-f]{12}|veth(?!ernet)|virbr|lx[cd]br|vmnet|vboxnet|vmware"
     r"|virtualbox|vnic|vmenet|vethernet \((wsl|default switch|nat|docker)", re.IGNORECASE,
 )
-TUNNEL = re.compile(r"u?tun|tap|wg|ppp|ipsec|zt|cscotun|.*(vpn|tailscale|zerotier|wireguard|warp)", re.IGNORECASE)
+TUNNEL = re.compile(r"u?tun|tap|wg|ppp|ipsec|zt|feth|cscotun|.*(vpn|tailscale|zerotier|wireguard|warp)", re.IGNORECASE)
 WIRELESS = re.compile(r"wl|.*(wi-?fi|wireless|무선)", re.IGNORECASE)
 HOTSPOTS = ("192.168.137.1", "192.168.2.1", "10.42.0.1")  # when Windows, macOS or NetworkManager shares its connection
 BRIDGE = re.compile(r"br(idge)?\d")  # usually for virtual machines, but it may include a real network
