@@ -88,4 +88,4 @@ def test_a_server_that_cannot_check_says_so_before_anyone_picks_files(stage):
     stage.open()
     stage.go("check")
     stage.wait("the reason", lambda: stage.shown("check-refusal") == "Use WSL.")
-    assert stage.part("check-example").count() == 0
+    stage.expect(lambda: stage.part("check-example").count() == 0)

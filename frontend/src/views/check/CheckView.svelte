@@ -56,7 +56,7 @@
   data-testid="check-view"
 >
   {#if refusal}
-    <p class="empty muted" data-testid="check-refusal">{refusal}</p>
+    <p class="empty muted pad-16" data-testid="check-refusal">{refusal}</p>
   {:else if !input}
     <DropZone />
   {:else}
