@@ -3,9 +3,9 @@
 import asyncio
 import json
 import os
-import shlex
 import subprocess
 import sys
+from subprocess import PIPE
 
 import httpx
 import pytest
@@ -33,15 +33,19 @@ for argument in sys.argv:
         ends = [msvcrt.open_osfhandle(int(each), 0) for each in argument.partition("=")[2].split(",")]
 os.write(ends[1], os.read(ends[0], 100))
 """
-LOGGING_SERVER = """
-import sys
-from orrery.cli.start_message import log_actions
+TALKATIVE_SERVER = """
+import asyncio, logging, os, click
+from orrery.cli.commands.serve import _until_ended
 from orrery.server.web.access.log import note
-log_actions()
-for number in range(2000):
-    note("student", "POST", number, "x" * 200)
-print("still serving", flush=True)
-sys.stdin.read()
+
+async def serve():
+    for number in range(0, 3000, 3):
+        note("student", "POST", number, "x" * 200)
+        click.echo(f"{number + 1} echoed", err=True)
+        logging.getLogger("library").warning("%s logged", number + 2)
+    os.write(1, b"still serving")
+
+asyncio.run(_until_ended(serve(), logs_actions=True))
 """
 CONFIG_MAP = "{apiVersion: v1, kind: ConfigMap, metadata: {name: found}}"
 LESSON = "{format: lesson/1, title: A, parts: [{title: A, minutes: 1, steps: [{say: A, do: [apply: '%s']}]}]}"
@@ -111,17 +115,19 @@ def test_a_folder_is_not_reported_as_a_lack_of_permission(tmp_path):
         read_text(tmp_path)
 
 
-def test_a_suggested_command_quotes_a_name_with_spaces(tmp_path, monkeypatch, capsys):
+@pytest.mark.parametrize(("name", "shown"), [
+    ("강의.yaml", "강의.yaml"), ("Tom's 수업.yaml", '"Tom\'s 수업.yaml"'), ("$HOME.yaml", "'$HOME.yaml'"),
+])
+def test_a_suggested_command_quotes_its_file_name(name, shown, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    assert orrery(["lesson", "new", "내 수업.yaml"]) == 0
-    assert [shlex.split(line)[-1] for line in capsys.readouterr().out.splitlines()[1:]] == ["내 수업.yaml"] * 2
+    assert orrery(["lesson", "new", name]) == 0
+    assert f"orrery lesson check {shown}\n" in capsys.readouterr().out
 
 
 def test_a_paused_console_neither_stops_the_server_nor_loses_lines():
-    pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
-    with subprocess.Popen([sys.executable, "-c", LOGGING_SERVER], **pipes) as process:
-        assert PipeReader(os.dup(process.stdout.fileno())).read(HANG_S).startswith(b"still serving")
-        assert [int(process.stderr.readline().split()[-2]) for _ in range(2000)] == list(range(2000))
+    with subprocess.Popen([sys.executable, "-c", TALKATIVE_SERVER], stdout=PIPE, stderr=PIPE) as process:
+        assert PipeReader(os.dup(process.stdout.fileno())).read(HANG_S) == b"still serving"
+        assert [int(line.split()[-2]) for line in process.stderr] == list(range(3000))
 
 
 def test_a_computer_may_have_a_korean_name(tmp_path, monkeypatch):

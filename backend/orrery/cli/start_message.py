@@ -1,8 +1,6 @@
 """What `orrery serve` prints when the server is ready."""
 
 import logging
-from logging.handlers import QueueHandler, QueueListener
-from queue import Queue
 from typing import TYPE_CHECKING
 
 import click
@@ -11,8 +9,6 @@ from orrery.system import features
 
 if TYPE_CHECKING:
     from orrery.server.web.server import ServerOptions
-
-MOST_WAITING_LINES = 10_000  # of the log; after that, the server waits for the terminal
 
 
 def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
@@ -67,21 +63,11 @@ def tell_presenter(options: "ServerOptions", secret: str) -> str:
     return private
 
 
-class _WaitingQueueHandler(QueueHandler):
-    """Waits for room in a full queue, so that no line is lost."""
-
-    queue: Queue[logging.LogRecord]
-
-    def enqueue(self, record: logging.LogRecord) -> None:
-        self.queue.put(record)
-
-
 def log_actions() -> None:
-    """Writes who does what to the terminal, from a thread: a Windows console blocks writers while text is selected."""
-    handler, lines = logging.StreamHandler(), Queue[logging.LogRecord](MOST_WAITING_LINES)
+    """Writes who does what to the terminal."""
+    handler = logging.StreamHandler()
     handler.setFormatter(logging.Formatter("%(asctime)s %(message)s"))
-    QueueListener(lines, handler).start()
     log = logging.getLogger("orrery.access")
-    log.addHandler(_WaitingQueueHandler(lines))
+    log.addHandler(handler)
     log.setLevel(logging.INFO)
     log.propagate = False

@@ -7,7 +7,7 @@
     locks        locks that keep two servers out of one folder
     processes    starts, measures and stops processes; `windows_job` ties them to their parent
     limits       limits on a process's CPU time, memory and open files
-    console      the arguments and the output of a command
+    console      the arguments and the output of a command; `background_output` copes with a paused terminal
     browsers     opens the user's browser, and finds and connects to Chrome
     features     refuses the features that Windows lacks
 

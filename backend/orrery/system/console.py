@@ -8,6 +8,8 @@ import errno
 import glob
 import io
 import os
+import re
+import shlex
 import sys
 from collections.abc import Sequence
 
@@ -22,6 +24,13 @@ def expanded(arguments: Sequence[str]) -> list[str]:
         matches = glob.glob(path.replace("[", "[[]")) if "*" in path or "?" in path else []
         result += sorted(matches) or [path]
     return result
+
+
+def quoted(argument: str) -> str:
+    """Quotes an argument for a suggested command: in double quotes, which cmd needs, unless a shell would expand it."""
+    if re.fullmatch(r"[\w./:-]+", argument):
+        return argument
+    return shlex.quote(argument) if re.search(r'[$`"!]', argument) else f'"{argument}"'
 
 
 def escape_unprintable_output() -> None:

@@ -1,14 +1,13 @@
 """`orrery lesson`."""
 
 import json
-import shlex
 from pathlib import Path
 
 import click
 
 from orrery.cli.options import checked_lesson, read_lesson, seed_option
 from orrery.cli.progress import Progress
-from orrery.system.console import writes_utf8
+from orrery.system.console import quoted, writes_utf8
 from orrery.system.features import require_unix
 
 SCHEMA_FILE = "lesson.schema.json"
@@ -42,7 +41,7 @@ def new(file: Path) -> None:
             file.unlink()
         raise
     file.with_name(SCHEMA_FILE).write_text(_schema(), encoding="utf-8")
-    name = shlex.quote(str(file))  # PowerShell reads these quotes too
+    name = quoted(str(file))
     click.echo(f"Wrote {file} and {SCHEMA_FILE}. Next:\n  orrery lesson check {name}\n  orrery serve --lesson {name}")
 
 

@@ -28,6 +28,7 @@ from orrery.cli.options import (
 from orrery.cli.start_message import log_actions, tell_addresses, tell_presenter
 from orrery.cli.values import ByteSize, EtcdPorts, HostName, PageUrl, Port
 from orrery.server.branches.first_process import begin as first_process_of_runs
+from orrery.system.background_output import output_in_background
 from orrery.system.browsers import open_in_browser
 from orrery.system.features import require_unix
 from orrery.system.limits import allow_open_files
@@ -173,14 +174,12 @@ def command(
             page.open(address)
 
     allow_open_files(FILE_DESCRIPTORS)
-    if is_class or public_url or not is_loopback(host):
-        log_actions()
     click.echo("Booting the cluster ...", err=True)
     _run(serve(
         seed, cluster_config, options, on_ready=ready, say=lambda text: click.echo(text, err=True),
         on_signal=_exit_soon, on_secret=lambda secret: page.open(tell_presenter(options, secret)),
         processes=_machines(ray) if ray else None,
-    ))
+    ), logs_actions=is_class or public_url is not None or not is_loopback(host))
 
 
 def _check_ports(host: str, port: int, kube_port: int, etcd_ports: tuple[int, ...]) -> None:
@@ -211,13 +210,13 @@ def _worker_files() -> "WorkerFiles":
         raise click.ClickException(f"--in-browser: {str(error).rstrip('.')}.") from None
 
 
-def _run(serving: Coroutine[object, object, None]) -> None:
+def _run(serving: Coroutine[object, object, None], *, logs_actions: bool) -> None:
     """Serves until a signal ends it. Raises ClickException if the server has to stop."""
     from orrery.server.branches.run_store import StoreError
 
     try:
         with asyncio.Runner(loop_factory=new_event_loop) as runner:
-            runner.run(_until_ended(serving))
+            runner.run(_until_ended(serving, logs_actions))
     except OSError as error:
         place = f"{error.filename}: " if error.filename else ""
         raise click.ClickException(f"the server has stopped: {place}{error.strerror or error}.") from None
@@ -231,8 +230,11 @@ def _machines(address: str) -> "ClusterProcesses":
     return ClusterProcesses(address)
 
 
-async def _until_ended(serving: Coroutine[object, object, None]) -> None:
-    await serving
+async def _until_ended(serving: Coroutine[object, object, None], logs_actions: bool) -> None:
+    with output_in_background():
+        if logs_actions:
+            log_actions()
+        await serving
     _exit()  # at once, because freeing a whole cluster takes seconds
 
 
