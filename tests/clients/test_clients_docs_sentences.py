@@ -47,8 +47,10 @@ NEITHER = {
     **dict.fromkeys(("helm template", "kustomize build", "kubectl cluster-info dump"), "makes input for a check"),
     **dict.fromkeys(("sudo apt install ffmpeg chromium", "brew install ffmpeg google-chrome"),
                     "installs programs on the real machine"),
-    **dict.fromkeys(("pipx install uv", "brew install uv", "winget install astral-sh.uv", "wsl --shutdown"),
-                    "sets up the real machine"),
+    **dict.fromkeys((
+        "pipx install uv", "brew install uv", "winget install astral-sh.uv", "wsl --shutdown",
+        "brew install python@3.13", "winget install Python.Python.3.13",
+    ), "sets up the real machine"),
     "kill -9": "the sentence is about the process of the server",
     "kubeadm config print init-defaults": "a real kubeadm makes the file that the sentence is about",
     "line 10, scheduler.profiles[0].plugins.score.enabled[0].name: there is no plugin ImageLocalty; did you mean "
