@@ -22,7 +22,7 @@ def _watch(every_message: bool) -> tuple[Counter[str], float, float]:
     flow = run.actions.apply([POD])
     at_line: Counter[str] = Counter()
     on_raft_s = whole_s = 0.0
-    while (step := run.projections.steps.log.of_flow(flow)[-1]).kind != "ready":
+    while (step := run.projections.causal.log.of_flow(flow)[-1]).kind != "ready":
         is_at_line = run.kernel.now_ns - step.time_ns < 5_000
         moving: list[MessageSent] = list(run.projections.flows.by_number[flow].moving.values())
         at_line[step.kind] += FRAME_S * is_at_line
@@ -49,7 +49,7 @@ def test_pages_that_animate_by_themselves_delay_neither_a_request_nor_a_client()
     run.audience.count_viewers(2, hidden=1, animating=1)
     began_ns = run.kernel.now_ns
     flow = run.actions.apply([POD])
-    took_s = seat.play_until(lambda: run.projections.steps.log.last(f"flow {flow}", "ready"))
+    took_s = seat.play_until(lambda: run.projections.causal.log.last(f"flow {flow}", "ready"))
     assert took_s <= (run.kernel.now_ns - began_ns) / 1e9 + 0.1
     changes = [(change.t_ns, change.record) for batch in seat.batches for change in batch.changes if change.record]
     asks = next(record for _, record in changes if getattr(record, "kind", "") == "asks")

@@ -261,7 +261,7 @@ def test_after_a_shutdown_no_ended_pod_waits_for_its_eviction_and_no_taint_is_to
     cluster.fault("shutdown-host", 120, host="worker-1")
     assert "unreachable:NoExecute" in cluster.run("kubectl describe node worker-1")
     assert cluster.records("wait") == []
-    steps = cluster.simulation.projections.steps.log.of("host:worker-1", cluster.simulation.kernel.now_ns)
+    steps = cluster.simulation.projections.causal.log.of("host:worker-1", cluster.simulation.kernel.now_ns)
     assert [each.kind for each in steps if "tainted" in each.kind] == ["tainted", "tainted"]
     assert "Terminated" in summary(PODS, cluster.simulation.projections.objects.get(PODS, "default", "web").document)
 

@@ -10,8 +10,8 @@ from orrery.etcd.events import EtcdApplied
 from orrery.kernel import Cause, Kernel, LogLine, packed_list
 from orrery.node.proxy.rules import build_rules
 from orrery.run.events.history import UNPACKED, EventHistory
+from orrery.run.facts.causal.log import CausalFact, FactLog
 from orrery.run.facts.objects.stored import Objects
-from orrery.run.facts.steps.log import StepLog, StoryStep
 from orrery.run.facts.workloads.applications import Applications
 from orrery.run.record_store import RecordStore
 
@@ -21,16 +21,16 @@ def service(name: str, ip: str = "10.96.0.9") -> dict[str, Any]:
     return {"apiVersion": "v1", "kind": "Service", "metadata": {"name": name, "namespace": "default"}, "spec": spec}
 
 
-def test_a_step_is_found_behind_an_event_without_unpacking_its_causes(monkeypatch: pytest.MonkeyPatch) -> None:
-    kernel, log = Kernel(1), StepLog()
+def test_a_fact_is_found_behind_an_event_without_unpacking_its_causes(monkeypatch: pytest.MonkeyPatch) -> None:
+    kernel, log = Kernel(1), FactLog()
     log.causes = EventHistory(kernel)
     events = [LogLine(source="a", level="info", text="") for _ in range(2 * UNPACKED)]
     for number, event in enumerate(events):
         kernel.cause = Cause(1, events[number - 100].id if number >= 100 else 0)
         kernel.trace.emit(event)
-    step = log.add(StoryStep("created", "pod:a", "", ""), events[0], None)
+    fact = log.add(CausalFact("created", "pod:a", "", ""), events[0], None)
     monkeypatch.setattr(packed_list, "unpack", lambda chunk: pytest.fail("a chunk was unpacked"))
-    assert log.behind(events[8_000]) is step and log.behind(events[8_001]) is None
+    assert log.behind(events[8_000]) is fact and log.behind(events[8_001]) is None
 
 
 def test_the_record_of_a_service_visits_only_its_own_pods() -> None:

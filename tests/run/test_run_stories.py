@@ -10,8 +10,8 @@ from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.machinery.resources import PODS
 from orrery.records.stories import Story, WaitRecord
-from orrery.run.facts.steps import log as steps
-from orrery.run.narration.stories.flow_story import flow_story, messages_of
+from orrery.run.facts.causal import log as facts
+from orrery.run.narration.flows.flow_story import flow_story, messages_of
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import manifests, state, terminal
 
@@ -56,7 +56,7 @@ class Lab:
         return self.run.projections.why_at(at_ns or self.now_ns).about(address)
 
     def story(self, flow: int) -> Story:
-        return flow_story(self.run.projections.steps.log, self.history, flow, self.now_ns)
+        return flow_story(self.run.projections.causal.log, self.history, flow, self.now_ns)
 
     def countdown(self, address: str) -> WaitRecord | None:
         return self.run.store.records.get(f"wait/{address}")
@@ -245,13 +245,13 @@ def test_a_component_that_is_down_is_part_of_the_answer(lab: Lab) -> None:
 
 
 def test_a_cause_that_is_no_longer_kept_is_admitted(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
-    log = steps.StepLog()
+    log = facts.FactLog()
     log.causes, log.began_ns = lab.history, 0
-    monkeypatch.setattr(steps, "STEPS_KEPT", 2)
-    monkeypatch.setattr(lab.run.projections.steps, "log", log)
+    monkeypatch.setattr(facts, "FACTS_KEPT", 2)
+    monkeypatch.setattr(lab.run.projections.causal, "log", log)
     event, cause = lab.history.event(lab.apply(manifests.config_map("any"))), None
     for kind in ("cordoned", "uncordoned", "cordoned"):
-        cause = log.add(steps.StoryStep(kind, "host:worker-1", "somebody", kind), event, cause)
+        cause = log.add(facts.CausalFact(kind, "host:worker-1", "somebody", kind), event, cause)
     tells(lab.why("host:worker-1"), "no longer has a record of the earlier causes", "cordoned")
 
 

@@ -69,5 +69,5 @@ class Simulation:
         """The recent events with their causes. They are kept from the first use of this on."""
         history = EventHistory(self.kernel)
         self.projections.object_versions.causes = history
-        self.projections.steps.begin(history)
+        self.projections.causal.begin(history)
         return history

@@ -1,6 +1,6 @@
 """What is in the cluster, and what has happened to it. Most of these modules are projections.
 
-    steps/       who did what, and after which other step
+    causal/      who did what, and after which other fact
     timeline/    marks, metrics and logs over time
     interiors/   the inside of each component, host and Pod
     reach/       whether the requests of each Service's clients would succeed

@@ -29,7 +29,7 @@ from orrery.apiserver.events import RequestAudited
 from orrery.kernel import SECOND, FlowStarted, Kernel, MessageDropped, MessageReceived, MessageSent, TraceEvent
 from orrery.records.scenes import SceneRecord
 from orrery.records.time import Pace, PlaybackSegment
-from orrery.run.facts.steps.log import StoryStep
+from orrery.run.facts.causal.log import CausalFact
 from orrery.run.pace.patience import PATIENCE_S, Patience
 from orrery.run.pace.retries import Retries
 from orrery.run.pace.story_pace import STORY_HOP_S, StoryPace
@@ -99,7 +99,7 @@ class PaceController:
         self._retries = Retries()
         self._story = StoryPace()
         self._request_without_api = 0  # the latest such flow: a command for etcd, a request to a Service
-        self._steps = projections.steps.log
+        self._facts = projections.causal.log
         self._behind_s = 0.0  # seconds of slow motion that virtual time has not made up for
         self._catch_up = CATCH_UP
         self._goal: StepKind | None = None
@@ -113,7 +113,7 @@ class PaceController:
         self._last_step: int | None = None
         self._awaited_messages: dict[int, bool] = {}  # messages on their way that a step may end with
         kernel.trace.subscribe(self._on_event)
-        self._steps.listeners.append(self._on_step)
+        self._facts.listeners.append(self._on_fact)
 
     def view(self, waiting_requests: int = 0) -> Pace:
         """The pace as the page shows it."""
@@ -289,7 +289,7 @@ class PaceController:
 
     def _follows_story(self) -> bool:
         flow, scene = self._flows.by_number.get(self.focus or 0), self._store.records.get("scene")
-        if self.every_message or flow is None or self._steps.began_ns is None:
+        if self.every_message or flow is None or self._facts.began_ns is None:
             return False
         if isinstance(scene, SceneRecord) and scene.show is not None and scene.show.view in VIEWS_OF_MESSAGES:
             return False
@@ -403,8 +403,8 @@ class PaceController:
         if is_followed and (not self._follows_story() or self._story.shows(event)):
             self._stop_here()
 
-    def _on_step(self, step: StoryStep) -> None:
-        if self._is_cinematic() and self._follows_story() and self._story.begins_line(step):
+    def _on_fact(self, fact: CausalFact) -> None:
+        if self._is_cinematic() and self._follows_story() and self._story.begins_line(fact):
             self._stop_here()
 
     def _is_cinematic(self) -> bool:
@@ -415,8 +415,8 @@ class PaceController:
             return
         if event.kind in TAKES_FOCUS_AT_ONCE:
             self.focus, self._next_focus = event.flow, None
-            for step in self._steps.of_flow(event.flow):  # the action itself
-                self._on_step(step)
+            for fact in self._facts.of_flow(event.flow):  # the action itself
+                self._on_fact(fact)
         elif event.kind in TAKES_FOCUS_AT_REST:
             if not self._messages_in_flight():
                 self.focus, self._next_focus = event.flow, None

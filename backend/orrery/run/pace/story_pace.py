@@ -1,20 +1,20 @@
 """What the cinematic pace slows down for while it follows the story of a flow.
 
-It stays at the first step of each line of the story, long enough to read it. On the way to the next, it shows one
+It stays at the first fact of each line of the story, long enough to read it. On the way to the next, it shows one
 message of each protocol, so that the cause is seen to travel. Raft, answers and the load balancer's copies pass at
 once.
 """
 
 from orrery.kernel import MessageSent
-from orrery.run.facts.steps.log import StoryStep
-from orrery.run.narration.stories.flow_story import group_of
+from orrery.run.facts.causal.log import CausalFact
+from orrery.run.narration.flows.flow_story import group_of
 
 LINGER_S = 1.2
 STORY_HOP_S = 0.3
 
 
 class StoryPace:
-    """For the flow in focus. `linger_s`: the real time for which the clock still stays at the latest step."""
+    """For the flow in focus. `linger_s`: the real time for which the clock still stays at the latest fact."""
 
     def __init__(self) -> None:
         self.linger_s = 0.0
@@ -26,11 +26,11 @@ class StoryPace:
         if flow != self._flow:
             self._flow, self._told, self._shown, self.linger_s = flow, {}, {}, 0.0
 
-    def begins_line(self, step: StoryStep) -> bool:
-        """Notes a step; whether the clock stays at it."""
-        if self._flow not in step.flows or group_of(step) in self._told:
+    def begins_line(self, fact: CausalFact) -> bool:
+        """Notes a fact; whether the clock stays at it."""
+        if self._flow not in fact.flows or group_of(fact) in self._told:
             return False
-        self._told[group_of(step)] = None
+        self._told[group_of(fact)] = None
         self._shown, self.linger_s = {}, LINGER_S
         return True
 

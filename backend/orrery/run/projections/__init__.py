@@ -35,6 +35,7 @@ from orrery.run.diagnosis.stalls.outages import Outages
 from orrery.run.diagnosis.stalls.pending_work import PendingWork
 from orrery.run.diagnosis.stalls.stuck import StuckObjects
 from orrery.run.diagnosis.stalls.waits import RunningWaits
+from orrery.run.facts.causal.recorder import FactRecorder
 from orrery.run.facts.etcd.activity import EtcdActivity
 from orrery.run.facts.etcd.consensus import Consensus
 from orrery.run.facts.etcd.election_timers import ElectionTimers
@@ -58,7 +59,6 @@ from orrery.run.facts.objects.reports import Reports
 from orrery.run.facts.objects.versions import ObjectVersions
 from orrery.run.facts.reach.services import ServiceReach
 from orrery.run.facts.scheduling.schedulers import Scheduling
-from orrery.run.facts.steps.recorder import StepRecorder
 from orrery.run.facts.timeline.component_logs import ComponentLogs
 from orrery.run.facts.timeline.marks import Marks
 from orrery.run.facts.timeline.metrics import MetricSamples
@@ -69,8 +69,8 @@ from orrery.run.facts.traffic.ways import Traffic
 from orrery.run.facts.workloads.applications import Applications
 from orrery.run.facts.workloads.pods_and_nodes import Workloads
 from orrery.run.guard import part_of
+from orrery.run.narration.flows.progress import StoryProgress
 from orrery.run.narration.moments import Moments
-from orrery.run.narration.stories.progress import StoryProgress
 from orrery.run.narration.summaries.consequences import Consequences
 from orrery.run.narration.summaries.problems import Problems
 from orrery.run.narration.why.answers import WhyStories
@@ -134,10 +134,10 @@ class Projections:
         self._add(StandingWatches, store)
         self.etcd_activity = self._add(EtcdActivity)
         self.marks = self._add(Marks, store, self.objects)
-        self.steps = self._add(StepRecorder, cluster, self.objects)
-        self._add(StoryProgress, store, self.steps.log)
+        self.causal = self._add(FactRecorder, cluster, self.objects)
+        self._add(StoryProgress, store, self.causal.log)
         held = HeldWorkloads(self.objects, self.reports, self.inquire)
-        stuck = self._add(StuckObjects, cluster, self.objects, faults, plane, self.steps.log, held, self.inquire)
+        stuck = self._add(StuckObjects, cluster, self.objects, faults, plane, self.causal.log, held, self.inquire)
         self._add(Problems, store, self.availability, self.outages, stuck)
         self.waits = self._add(RunningWaits, store, cluster, self.objects, self.reports, silences)
         self.pending_work = self._add(PendingWork, self.objects, self.consensus, plane)
@@ -163,14 +163,14 @@ class Projections:
     def why_at(self, at_ns: int) -> WhyStories:
         """Returns the answers of *Why?* for one instant."""
         return WhyStories(
-            self.inquire(at_ns), self.objects, self.object_versions, self.steps.log, self.availability, self.outages
+            self.inquire(at_ns), self.objects, self.object_versions, self.causal.log, self.availability, self.outages
         )
 
     def inquire(self, at_ns: int | None = None) -> WhyInquiry:
         """Returns what is known about the reasons at an instant, or now."""
         if at_ns is None:
-            return WhyInquiry(PresentEvidence(self._cluster, self.objects, self.steps.log), self._testimony)
-        evidence = RunEvidence(self._cluster, self.objects, self.object_versions, self.steps.log, at_ns)
+            return WhyInquiry(PresentEvidence(self._cluster, self.objects, self.causal.log), self._testimony)
+        evidence = RunEvidence(self._cluster, self.objects, self.object_versions, self.causal.log, at_ns)
         return WhyInquiry(evidence, self._testimony)
 
     def repeat_began(self, until_ns: int) -> None:

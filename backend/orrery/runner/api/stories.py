@@ -7,7 +7,7 @@ from pydantic import Field
 from orrery.kernel import localized
 from orrery.records.event_details import EventBrief
 from orrery.records.stories import Story
-from orrery.run.narration.stories.flow_story import flow_story, messages_of
+from orrery.run.narration.flows.flow_story import flow_story, messages_of
 from orrery.runner.api.aids import need_aid
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import Refusal, unknown_flow
@@ -22,7 +22,7 @@ routes = Routes()
 def story_of_flow(number: int, live_run: LiveRun, at_ns: Instant = None) -> Story:
     """The story of a flow, up to an instant or up to now."""
     need_aid(live_run, "why")
-    story = flow_story(live_run.projections.steps.log, live_run.history, number, _instant(live_run, at_ns))
+    story = flow_story(live_run.projections.causal.log, live_run.history, number, _instant(live_run, at_ns))
     if story is None:
         raise unknown_flow(number)
     return story

@@ -5,10 +5,10 @@ from itertools import takewhile
 
 from orrery.kernel import localized
 from orrery.records.stories import StoryLine
-from orrery.run.facts.steps.actions import ran
-from orrery.run.facts.steps.log import ORIGINS, StoryStep
-from orrery.run.narration.stories.flow_story import group_of
-from orrery.run.narration.stories.lines import joined, story_of
+from orrery.run.facts.causal.actions import ran
+from orrery.run.facts.causal.log import ORIGINS, CausalFact
+from orrery.run.narration.flows.flow_story import group_of
+from orrery.run.narration.flows.lines import joined, story_of
 from orrery.run.simulation import Simulation
 from orrery.run.words.names import YOU
 
@@ -22,27 +22,27 @@ def fault_story(run: Simulation, from_ns: int) -> tuple[StoryLine, ...]:
     such as the end of the boot, only troubles are told. A Pod that is still starting has no trouble."""
     inputs = run.kernel.inbox.inputs
     typed = [
-        StoryStep(
+        CausalFact(
             "action", "", SOMEBODY, ran(command, LONGEST_COMMAND), "violet", began_ns=item.time_ns, time_ns=item.time_ns
         )
         for item in takewhile(lambda item: item.time_ns >= from_ns, inputs.backwards(len(inputs)))
         if item.kind == "terminal-line" and (command := " ".join(item.payload["text"].split()))
     ]
-    groups: dict[tuple[str, str], list[StoryStep]] = {}
-    log = run.projections.steps.log
-    steps = log.since(from_ns)
-    own = {flow for step in steps if step.kind in ORIGINS for flow in step.flows}
+    groups: dict[tuple[str, str], list[CausalFact]] = {}
+    log = run.projections.causal.log
+    facts = log.since(from_ns)
+    own = {flow for fact in facts if fact.kind in ORIGINS for flow in fact.flows}
 
-    def is_told(step: StoryStep) -> bool:
-        if step.kind in _PROBES:  # it counts if it ends a Pod's readiness, or keeps a Pod of the problem from it
-            ready = log.last(step.subject, "ready")
-            return ready.time_ns < step.time_ns if ready is not None else bool(own & {*step.flows})
-        return step.tone in ("bad", "wait", "unknown") or bool(own & {*step.flows})
+    def is_told(fact: CausalFact) -> bool:
+        if fact.kind in _PROBES:  # it counts if it ends a Pod's readiness, or keeps a Pod of the problem from it
+            ready = log.last(fact.subject, "ready")
+            return ready.time_ns < fact.time_ns if ready is not None else bool(own & {*fact.flows})
+        return fact.tone in ("bad", "wait", "unknown") or bool(own & {*fact.flows})
 
-    for step in filter(is_told, steps):
-        if step.actor != YOU:
-            groups.setdefault(group_of(step), []).append(step)
-        elif not step.text.startswith("ran "):
-            typed.append(replace(step, actor=SOMEBODY))
+    for fact in filter(is_told, facts):
+        if fact.actor != YOU:
+            groups.setdefault(group_of(fact), []).append(fact)
+        elif not fact.text.startswith("ran "):
+            typed.append(replace(fact, actor=SOMEBODY))
     effects = (joined(group, kind) for (kind, _), group in groups.items())
-    return story_of("", sorted((*typed, *effects), key=lambda step: step.time_ns)).lines
+    return story_of("", sorted((*typed, *effects), key=lambda fact: fact.time_ns)).lines

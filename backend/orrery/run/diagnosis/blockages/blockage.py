@@ -6,7 +6,7 @@ from typing import Literal
 
 from orrery.kernel import localized
 from orrery.machinery.objects import Object, dig, labels_of, name_of
-from orrery.run.facts.steps.log import StoryStep
+from orrery.run.facts.causal.log import CausalFact
 from orrery.run.words.names import cut, said_of, title_of
 from orrery.scheduler.causes.diagnosis import few
 from orrery.scheduler.causes.similar import meant, meant_key
@@ -35,9 +35,9 @@ class Blockage:
     name: str = ""
     amounts: tuple[tuple[str, str], ...] = ()
 
-    def step(self, at_ns: int) -> StoryStep:
+    def fact(self, at_ns: int) -> CausalFact:
         """As the last line of a story."""
-        return StoryStep("field", "", self._actor(), self.text, "bad", self._setting(), began_ns=at_ns, time_ns=at_ns)
+        return CausalFact("field", "", self._actor(), self.text, "bad", self._setting(), began_ns=at_ns, time_ns=at_ns)
 
     def sentence(self) -> str:
         end = "" if self.text.endswith(".") else "."

@@ -148,7 +148,7 @@ def memory(evidence: Evidence, container: PodContainer) -> Blockage | None:
     if container.last_end.get("reason") != "OOMKilled" or not limit:
         return None
     node = evidence.get(NODES, "", node_name_of(container.pod))
-    exits = [step for step in evidence.steps(container.pod, "exited") if step.part == container.spec["name"]]
+    exits = [fact for fact in evidence.facts(container.pod, "exited") if fact.part == container.spec["name"]]
     shortages = evidence.events(node, "SystemOOM") if node is not None and exits else []
     if any(time_ns > exits[-1].time_ns - SAME_KILL_NS for time_ns, _ in shortages):
         return None

@@ -5,14 +5,14 @@ from typing import Protocol
 from orrery.cluster import Cluster
 from orrery.machinery.objects import Object, dig, name_of, namespace_of, uid_of
 from orrery.machinery.resources import EVENTS, Resource
+from orrery.run.facts.causal.log import CausalFact, FactLog
 from orrery.run.facts.objects.stored import Objects
-from orrery.run.facts.steps.log import StepLog, StoryStep
 
 
 class Evidence(Protocol):
     cluster: Cluster
     at_ns: int
-    has_steps: bool
+    has_facts: bool
 
     def get(self, resource: Resource, namespace: str, name: str) -> Object | None: ...
 
@@ -25,17 +25,17 @@ class Evidence(Protocol):
     def events(self, about: Object, reason: str) -> list[tuple[int, Object]]:
         """The Events about an object, each with the time of its last write."""
 
-    def steps(self, pod: Object, *kinds: str) -> list[StoryStep]:
-        """A Pod's steps, oldest first; with `kinds`, only of those."""
+    def facts(self, pod: Object, *kinds: str) -> list[CausalFact]:
+        """A Pod's facts, oldest first; with `kinds`, only of those."""
 
 
 class PresentEvidence:
     """The objects as they are stored now. A run without stories has no `log`."""
 
-    def __init__(self, cluster: Cluster, objects: Objects, log: StepLog | None = None) -> None:
+    def __init__(self, cluster: Cluster, objects: Objects, log: FactLog | None = None) -> None:
         self.cluster = cluster
         self.at_ns = cluster.kernel.now_ns
-        self.has_steps = log is not None
+        self.has_facts = log is not None
         self._objects, self._log = objects, log
 
     def get(self, resource: Resource, namespace: str, name: str) -> Object | None:
@@ -53,8 +53,8 @@ class PresentEvidence:
         stored = (each for each in self._objects.all_of(EVENTS) if may_be_about(each.namespace, each.name, about))
         return [(each.changed_ns, each.document) for each in stored if is_about(each.document, about, reason)]
 
-    def steps(self, pod: Object, *kinds: str) -> list[StoryStep]:
-        return steps_of(self._log, pod, kinds, self.at_ns) if self._log is not None else []
+    def facts(self, pod: Object, *kinds: str) -> list[CausalFact]:
+        return facts_of(self._log, pod, kinds, self.at_ns) if self._log is not None else []
 
 
 def may_be_about(namespace: str, name: str, about: Object) -> bool:
@@ -66,5 +66,5 @@ def is_about(event: Object, about: Object, reason: str) -> bool:
     return event.get("reason") == reason and dig(event, "involvedObject", "uid") in (uid_of(about), name_of(about))
 
 
-def steps_of(log: StepLog, pod: Object, kinds: tuple[str, ...], at_ns: int) -> list[StoryStep]:
-    return [step for step in log.of(f"pod:{uid_of(pod)}", at_ns) if not kinds or step.kind in kinds]
+def facts_of(log: FactLog, pod: Object, kinds: tuple[str, ...], at_ns: int) -> list[CausalFact]:
+    return [fact for fact in log.of(f"pod:{uid_of(pod)}", at_ns) if not kinds or fact.kind in kinds]

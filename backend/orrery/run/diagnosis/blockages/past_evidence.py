@@ -1,20 +1,20 @@
-"""The evidence of any instant for the diagnosis: the stored objects, the Events about them, and the steps so far."""
+"""The evidence of any instant for the diagnosis: the stored objects, the Events about them, and the facts so far."""
 
 from functools import cached_property
 
 from orrery.cluster import Cluster
 from orrery.machinery.objects import Object
 from orrery.machinery.resources import EVENTS, Resource
-from orrery.run.diagnosis.blockages.evidence import is_about, may_be_about, steps_of
+from orrery.run.diagnosis.blockages.evidence import facts_of, is_about, may_be_about
+from orrery.run.facts.causal.log import CausalFact, FactLog
 from orrery.run.facts.objects.stored import Objects
 from orrery.run.facts.objects.versions import ObjectTimeline, ObjectVersions, StoredVersion
-from orrery.run.facts.steps.log import StepLog, StoryStep
 
 
 class RunEvidence:
-    has_steps = True
+    has_facts = True
 
-    def __init__(self, cluster: Cluster, objects: Objects, versions: ObjectVersions, log: StepLog, at_ns: int) -> None:
+    def __init__(self, cluster: Cluster, objects: Objects, versions: ObjectVersions, log: FactLog, at_ns: int) -> None:
         self.cluster = cluster
         self.at_ns = at_ns
         self._objects = objects
@@ -44,8 +44,8 @@ class RunEvidence:
         ]
         return [(time_ns, event) for time_ns, event in found if is_about(event, about, reason)]
 
-    def steps(self, pod: Object, *kinds: str) -> list[StoryStep]:
-        return steps_of(self._log, pod, kinds, self.at_ns)
+    def facts(self, pod: Object, *kinds: str) -> list[CausalFact]:
+        return facts_of(self._log, pod, kinds, self.at_ns)
 
     def _document(self, past: ObjectTimeline, version: StoredVersion) -> Object:
         """Returns a version, without unpacking it if it is still the latest."""

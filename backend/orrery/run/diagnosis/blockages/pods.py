@@ -37,7 +37,7 @@ def _pending(evidence: Evidence, pod: Object) -> Iterator[Blockage | None]:
 
 
 def _placed(evidence: Evidence, pod: Object) -> Iterator[Blockage | None]:
-    last = evidence.steps(pod)[-1:]
+    last = evidence.facts(pod)[-1:]
     obstacle = last[0].detail if last and last[0].kind == "blocked" else ""
     yield references.of_pod(evidence, pod)
     yield claims.held_elsewhere(evidence, pod)
@@ -50,7 +50,7 @@ def _placed(evidence: Evidence, pod: Object) -> Iterator[Blockage | None]:
             if not container.runs or fault.until_ns is None or fault.until_ns > evidence.at_ns:
                 yield Blockage(pod, (), SYMPTOMS_OF[fault.name], needs_edit=False)
             continue
-        starts = [step for step in evidence.steps(pod, "started", "restarted") if step.part == spec["name"]]
+        starts = [fact for fact in evidence.facts(pod, "started", "restarted") if fact.part == spec["name"]]
         has_recovered = container.runs and starts and evidence.at_ns - starts[-1].time_ns > RECOVERED_NS
         if not has_recovered and fault_in(evidence.cluster, pod, container.last_end) is None:
             yield containers.memory(evidence, container)

@@ -20,10 +20,10 @@ _PREFIX = re.compile(r"^(\(combined from similar events\): )?(\w+) probe (failed
 
 def of_kill(evidence: Evidence, container: PodContainer) -> Blockage | None:
     """The probe for which the kubelet ended the container last time, or is ending it."""
-    steps = evidence.steps(container.pod, "started", "restarted", "exited", "liveness", "startup")
-    if not evidence.has_steps:
+    facts = evidence.facts(container.pod, "started", "restarted", "exited", "liveness", "startup")
+    if not evidence.has_facts:
         return _of_reported_kill(evidence, container)
-    own = [step for step in steps if step.part == container.spec["name"]]
+    own = [fact for fact in facts if fact.part == container.spec["name"]]
     for kind in ("restarted", "exited"):
         if own and own[-1].kind == kind:
             own.pop()
@@ -33,7 +33,7 @@ def of_kill(evidence: Evidence, container: PodContainer) -> Blockage | None:
 
 
 def _of_reported_kill(evidence: Evidence, container: PodContainer) -> Blockage | None:
-    """The probe that has ended a container, according to the Events. It is for runs that keep no steps."""
+    """The probe that has ended a container, according to the Events. It is for runs that keep no facts."""
     probe = "startup" if container.spec.get("startupProbe") else "liveness"
     output = _last_output(evidence, container, probe) if container.last_end else None
     return None if output is None else _failed(container, probe, output, None, has_killed=True)
@@ -47,7 +47,7 @@ def of_running(evidence: Evidence, container: PodContainer) -> Blockage | None:
     found = None
     if not container.status.get("ready") and (output := _last_output(evidence, container, probe)) is not None:
         ports = open_ports(running_in(evidence.cluster, container.pod, evidence.at_ns))
-        recorded = [step.ports for step in evidence.steps(container.pod, probe)]
+        recorded = [fact.ports for fact in evidence.facts(container.pod, probe)]
         ports = recorded[-1] if ports is None and recorded else ports
         is_crashing = not ports and container.last_end.get("exitCode")  # then no probe of any port could pass
         found = None if is_crashing else _failed(container, probe, output, ports)
@@ -59,14 +59,14 @@ def _last_output(evidence: Evidence, container: PodContainer, probe: str) -> str
     that change no verdict."""
     name, pod = container.spec["name"], container.pod
     outputs = [
-        (step.time_ns, step.detail) for step in evidence.steps(pod, probe) if step.part == name and step.setting
+        (fact.time_ns, fact.detail) for fact in evidence.facts(pod, probe) if fact.part == name and fact.setting
     ]
     for time_ns, event in evidence.events(pod, "Unhealthy"):
         prefix = _PREFIX.match(message := event.get("message", ""))
         is_own = dig(event, "involvedObject", "fieldPath", default="").endswith(f"{{{name}}}")
         if is_own and prefix and prefix[2].lower() == probe:
             outputs.append((time_ns, message[prefix.end() :]))
-    ready_ns = max((step.time_ns for step in evidence.steps(pod, "ready")), default=0)
+    ready_ns = max((fact.time_ns for fact in evidence.facts(pod, "ready")), default=0)
     time_ns, output = max(outputs, default=(-1, ""))
     faults = (fault_in(evidence.cluster, pod, each) for each in (container.status, container.last_end))
     if any(each and each.from_ns <= time_ns <= (each.until_ns or time_ns) + LINGERS_NS for each in faults):

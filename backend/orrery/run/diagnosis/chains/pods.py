@@ -81,7 +81,7 @@ def _ended(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
             "the scheduler never checked whether it fits, because it came with spec.nodeName",
             "spec.nodeName이 지정되어 있어 스케줄러가 자리를 확인하지 않았습니다",
         )
-        is_unchecked = message.startswith("Pod was rejected") and not inquiry.evidence.steps(pod, "scheduled")
+        is_unchecked = message.startswith("Pod was rejected") and not inquiry.evidence.facts(pod, "scheduled")
         return [ChainLink(each, "blocked") for each in ((text, bypassed) if is_unchecked else (text,))]
     for status in statuses(pod):
         is_sidecar = container_of(pod, status["name"]).get("restartPolicy") == "Always"  # the kubelet has stopped it

@@ -7,7 +7,7 @@ from orrery.machinery.objects import Object, dig, find_condition
 from orrery.node.kubelet.reasons import RestartBackOff
 from orrery.run.diagnosis.chains.inquiry import WhyInquiry
 from orrery.run.diagnosis.chains.link import ChainLink, title
-from orrery.run.facts.steps.log import StoryStep
+from orrery.run.facts.causal.log import CausalFact
 from orrery.run.facts.workloads.status import container_of, statuses
 from orrery.run.words.names import cut
 from orrery.run.words.reasons.kubelet import ended
@@ -75,7 +75,7 @@ def why_ended(inquiry: WhyInquiry, pod: Object, back_off: RestartBackOff) -> lis
 
 def last_words(inquiry: WhyInquiry, pod: Object, container: str, exit_code: int) -> list[ChainLink]:
     """Returns what a program logged before it failed by itself; nothing if it succeeded or was killed."""
-    exits = [each for each in inquiry.evidence.steps(pod, "exited") if each.part == container]
+    exits = [each for each in inquiry.evidence.facts(pod, "exited") if each.part == container]
     if not exits or exit_code in (0, *_STOPPED) or _fatal_probe(inquiry, pod, container) is not None:
         return []
     image = cut(container_of(pod, container).get("image", ""))
@@ -94,7 +94,7 @@ def last_words(inquiry: WhyInquiry, pod: Object, container: str, exit_code: int)
     return [ChainLink(text, "blocked")]
 
 
-def _fatal_probe(inquiry: WhyInquiry, pod: Object, container: str) -> StoryStep | None:
-    steps = [each for each in inquiry.evidence.steps(pod, "exited", *_KILLING) if each.part == container]
-    exits = [at for at, each in enumerate(steps) if each.kind == "exited" and at]
-    return next((steps[at - 1] for at in exits[-1:] if steps[at - 1].kind in _KILLING), None)
+def _fatal_probe(inquiry: WhyInquiry, pod: Object, container: str) -> CausalFact | None:
+    facts = [each for each in inquiry.evidence.facts(pod, "exited", *_KILLING) if each.part == container]
+    exits = [at for at, each in enumerate(facts) if each.kind == "exited" and at]
+    return next((facts[at - 1] for at in exits[-1:] if facts[at - 1].kind in _KILLING), None)

@@ -180,7 +180,7 @@ def _well(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
             "{name}(은/는) 스케줄러가 고른 {node}에서 실행 중이고 준비되었습니다",
             **parts,
         )
-        if inquiry.evidence.steps(pod, "scheduled")
+        if inquiry.evidence.facts(pod, "scheduled")
         else localized(
             "{name} is running and ready on {node}", "{name}(은/는) {node}에서 실행 중이고 준비되었습니다", **parts
         )

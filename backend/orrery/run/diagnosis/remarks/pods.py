@@ -112,7 +112,7 @@ def _placement(pod: Object, node: Object) -> Iterator[str]:
 
 def _changed_settings(inquiry: WhyInquiry, pod: Object) -> Iterator[str]:
     """Yields what becomes of a change to a ConfigMap or Secret since the containers have started."""
-    starts = inquiry.evidence.steps(pod, "started", "restarted")
+    starts = inquiry.evidence.facts(pod, "started", "restarted")
     for kind, resource in ((CONFIG_MAP, CONFIGMAPS), (SECRET, SECRETS)):
         for reference in (each for each in config_references(pod["spec"], kind) if each.name != ROOT_CERTIFICATE):
             for source in inquiry.found(resource, namespace_of(pod), reference.name):

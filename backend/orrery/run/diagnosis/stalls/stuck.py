@@ -31,8 +31,8 @@ from orrery.run.diagnosis.faults.machines import MachineFaults
 from orrery.run.diagnosis.faults.programs import why_not_restarted
 from orrery.run.diagnosis.services.pods import PULL_ERRORS
 from orrery.run.diagnosis.stalls.held_workloads import HeldWorkloads, display_name
+from orrery.run.facts.causal.log import FactLog
 from orrery.run.facts.objects.stored import Objects, Stored, top_owner
-from orrery.run.facts.steps.log import StepLog
 from orrery.run.facts.traffic.dependencies import group_of
 from orrery.run.facts.workloads.status import PRESSURES
 
@@ -54,7 +54,7 @@ class StuckObjects:
     """Pods of one owner that are stuck in the same way are one problem."""
 
     def __init__(
-        self, cluster: Cluster, objects: Objects, faults: MachineFaults, control_plane: ControlPlane, log: StepLog,
+        self, cluster: Cluster, objects: Objects, faults: MachineFaults, control_plane: ControlPlane, log: FactLog,
         held: HeldWorkloads, inquire: Callable[[], WhyInquiry],
     ) -> None:
         self._held, self._inquire = held, inquire

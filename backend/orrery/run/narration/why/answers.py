@@ -13,9 +13,9 @@ from orrery.run.diagnosis.chains.following import chain_of, in_sentences
 from orrery.run.diagnosis.chains.link import ChainLink
 from orrery.run.diagnosis.remarks import with_remark
 from orrery.run.diagnosis.services.downtime import Downtime
+from orrery.run.facts.causal.log import ORIGINS, CausalFact
 from orrery.run.facts.objects.custom_kinds import label_of
-from orrery.run.facts.steps.log import ORIGINS, StoryStep
-from orrery.run.narration.stories.lines import story_of
+from orrery.run.narration.flows.lines import story_of
 from orrery.run.narration.why.histories import Histories, why_gone
 from orrery.run.words import names
 from orrery.run.words.reasons import clause
@@ -77,7 +77,7 @@ class WhyStories(Histories):
 
     def _replacement(self, uid: str) -> list[ChainLink]:
         """Says of a deleted Pod without a controller that nothing replaces it."""
-        ends = [step for step in self._log.of(f"pod:{uid}", self._at_ns) if step.kind in ("deleted", "evicted")]
+        ends = [fact for fact in self._log.of(f"pod:{uid}", self._at_ns) if fact.kind in ("deleted", "evicted")]
         past = self._versions.past(PODS, *self._key_of(uid).partition("/")[::2])
         version = past.at(ends[0].time_ns - 1) if past is not None and ends else None
         if past is None or version is None or controller_of(self._versions.document(past, version)) is not None:
@@ -101,7 +101,7 @@ class WhyStories(Histories):
             told = chain[1:] if chain[0].is_implied else chain
             return _answered(self._service(address, document), with_remark(self._inquiry, document, told))
         if chain[0].is_implied and chain[0].outlook == "settled":  # anything else says more
-            first = [ChainLink(clause(step.reason), "settled") for step in self._scaled_first(address) if step.reason]
+            first = [ChainLink(clause(fact.reason), "settled") for fact in self._scaled_first(address) if fact.reason]
             chain = chain[1:] or [*chain, *first[:1]]
         chain = with_remark(self._inquiry, document, chain)
         return _answered(self._other(address, resource, document, chain), chain)
@@ -109,7 +109,7 @@ class WhyStories(Histories):
     def _about_deleted(self, address: str, name: str) -> Story | None:
         if (missed := self._lasting_downtime(address)) is not None:  # a Service that is deleted, but still called
             return self.about(f"downtime:{missed.number}")
-        own = [step for step in self._log.of(address, self._at_ns) if step.subject == address]
+        own = [fact for fact in self._log.of(address, self._at_ns) if fact.subject == address]
         if not own or not own[-1].kind.startswith("deleted"):
             return None
         title = why_gone(names.cut(name))
@@ -117,23 +117,23 @@ class WhyStories(Histories):
 
     def _deletion(self, address: str, kinds: Sequence[str]) -> list[ChainLink]:
         """Returns who deleted a thing and why, and what set that off."""
-        steps = [step for step in self._log.of(address, self._at_ns) if step.kind in kinds and step.subject == address]
-        if not steps:
+        facts = [fact for fact in self._log.of(address, self._at_ns) if fact.kind in kinds and fact.subject == address]
+        if not facts:
             return []
-        step, causes = steps[-1], [*self._log.chain(steps[-1])]
+        fact, causes = facts[-1], [*self._log.chain(facts[-1])]
         origin = next((each for each in causes if each.kind in ORIGINS), None)
-        if step.actor == names.API_SERVER and origin is not None:
+        if fact.actor == names.API_SERVER and origin is not None:
             asked = localized(
                 "it was deleted because {did}", "요청에 따라 삭제되었습니다. {did}", did=_did(origin)
             )
             return [ChainLink(asked, "settled")]
-        told = _did(step)
-        if step.reason is not None:
-            told = localized("{did}: {why}", "{did}. {why}", did=told, why=clause(step.reason))
+        told = _did(fact)
+        if fact.reason is not None:
+            told = localized("{did}: {why}", "{did}. {why}", did=told, why=clause(fact.reason))
         scaled = next((each.reason for each in causes if isinstance(each.reason, AutoscalerReason)), None)
         if scaled is not None:
             return [ChainLink(told, "settled"), ChainLink(clause(scaled), "settled")]
-        if origin is None or isinstance(step.reason, JobReason | CronJobReason):  # a timer has ended it
+        if origin is None or isinstance(fact.reason, JobReason | CronJobReason):  # a timer has ended it
             return [ChainLink(told, "settled")]
         return [
             ChainLink(told, "settled"),
@@ -145,10 +145,10 @@ class WhyStories(Histories):
         lasts = downtime.until_ns is None or downtime.until_ns > self._at_ns
         return [
             ChainLink(
-                names.said_of(step.actor, step.text),
+                names.said_of(fact.actor, fact.text),
                 "blocked" if lasts else "settled",
             )
-            for step in reversed(self._lines_of(downtime))
+            for fact in reversed(self._lines_of(downtime))
         ]
 
 
@@ -157,11 +157,11 @@ def _answered(story: Story, chain: Sequence[ChainLink], judged: Sequence[ChainLi
     return story.model_copy(update={"answer": in_sentences(chain), "tone": _TONES[(judged or chain)[-1].outlook]})
 
 
-def _did(step: StoryStep) -> str:
-    """Returns a step as a clause."""
-    if step.actor == names.YOU:
-        return localized("you {text}", "사용자가 {text}", text=step.text)
-    return localized("{actor} {text}", "{actor}(이/가) {text}", actor=names.with_article(step.actor), text=step.text)
+def _did(fact: CausalFact) -> str:
+    """Returns a fact as a clause."""
+    if fact.actor == names.YOU:
+        return localized("you {text}", "사용자가 {text}", text=fact.text)
+    return localized("{actor} {text}", "{actor}(이/가) {text}", actor=names.with_article(fact.actor), text=fact.text)
 
 
 def _unknown_end() -> ChainLink:

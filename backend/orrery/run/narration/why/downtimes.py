@@ -8,9 +8,9 @@ from orrery.run.diagnosis.causes.cause import OutageCause, is_known
 from orrery.run.diagnosis.causes.sentences import MOST_CAUSES, clauses, joined, span_text
 from orrery.run.diagnosis.services.downtime import BRIEF_NS, Downtime
 from orrery.run.diagnosis.services.remedies import is_due_to
+from orrery.run.facts.causal.log import CausalFact
 from orrery.run.facts.reach.callers import DNS
-from orrery.run.facts.steps.log import StoryStep
-from orrery.run.narration.stories.lines import RUNNING, story_of
+from orrery.run.narration.flows.lines import RUNNING, story_of
 from orrery.run.narration.why.instant import RunAtInstant
 from orrery.run.words import names
 
@@ -66,7 +66,7 @@ class DowntimeStories(RunAtInstant):
             ],
         )
 
-    def _lines_of(self, downtime: Downtime) -> list[StoryStep]:
+    def _lines_of(self, downtime: Downtime) -> list[CausalFact]:
         """That of the Service whose trouble it is comes first."""
         root = self._root_of(downtime) or downtime
         return [self._line_of(each) for each in ((downtime,) if root is downtime else (root, downtime))]
@@ -78,7 +78,7 @@ class DowntimeStories(RunAtInstant):
             if each.service == key and each.from_ns <= self._at_ns < (each.until_ns or 1 << 62) and not each.is_starting
         ), None)
 
-    def _last_outage(self, address: str) -> list[StoryStep]:
+    def _last_outage(self, address: str) -> list[CausalFact]:
         """The line about the latest time in which a Service was down, or failed because of another."""
         key = address.removeprefix("object:object/services/")
         outages = [
@@ -97,24 +97,24 @@ class DowntimeStories(RunAtInstant):
             and self._end_ns(each) + BRIEF_NS > self._end_ns(downtime)
         ), None)
 
-    def _course_of(self, downtime: Downtime, inputs: list[StoryStep]) -> list[StoryStep]:
+    def _course_of(self, downtime: Downtime, inputs: list[CausalFact]) -> list[CausalFact]:
         """The inputs that are to blame, the changes of its endpoints, and the way of the Pod that has ended it."""
         address, end_ns = _address(downtime.service), self._end_ns(downtime)
         told = [*inputs, *self._inputs_of(downtime)]
-        changes = [step for step in self._log.of(address, end_ns) if step.kind == "endpoints"]
-        during = [step for step in changes if step.time_ns >= downtime.from_ns]
+        changes = [fact for fact in self._log.of(address, end_ns) if fact.kind == "endpoints"]
+        during = [fact for fact in changes if fact.time_ns >= downtime.from_ns]
         told += [*during[:1], *during[-1:]]
-        pods = [step.subject for step in self._log.chain(during[-1]) if step.kind == "ready"] if during else []
+        pods = [fact.subject for fact in self._log.chain(during[-1]) if fact.kind == "ready"] if during else []
         for pod in pods[:1] if during and during[-1].part == "more" else ():
-            own = [step for step in self._log.of(pod, end_ns) if step.time_ns >= downtime.from_ns]
-            told += {step.kind: step for step in own if step.kind in _COMING_BACK}.values()
+            own = [fact for fact in self._log.of(pod, end_ns) if fact.time_ns >= downtime.from_ns]
+            told += {fact.kind: fact for fact in own if fact.kind in _COMING_BACK}.values()
         for each in downtime.lost[:1]:
-            told += [step for step in self._log.of(f"pod:{each.uid}", end_ns) if step.kind in ("evicted", "deleted")][
+            told += [fact for fact in self._log.of(f"pod:{each.uid}", end_ns) if fact.kind in ("evicted", "deleted")][
                 :1
             ]
         return self._with_causes(told, address, brief=True)
 
-    def _line_of(self, downtime: Downtime) -> StoryStep:
+    def _line_of(self, downtime: Downtime) -> CausalFact:
         end_ns = self._end_ns(downtime)
         lasts, time = downtime.until_ns != end_ns, span_text(end_ns - downtime.from_ns)
         causes = self._causes_of(downtime)
@@ -142,7 +142,7 @@ class DowntimeStories(RunAtInstant):
             text = _WITH_CAUSES[has_changed].filled({"text": text, "causes": joined(found)})
         weakness = downtime.weakness
         is_alone = weakness is not None and weakness.has_one_replica and is_due_to(weakness, downtime.all_causes)
-        return StoryStep(
+        return CausalFact(
             RUNNING if lasts else "downtime", _address(downtime.service), f"Service {_name(downtime.service)}", text,
             "wait" if downtime.state == "partly" else "bad", "replicas=1" if is_alone else "",
             began_ns=downtime.from_ns, time_ns=end_ns,
@@ -151,13 +151,13 @@ class DowntimeStories(RunAtInstant):
     def _causes_of(self, downtime: Downtime) -> tuple[OutageCause, ...]:
         return downtime.all_causes if downtime.until_ns == self._end_ns(downtime) else downtime.causes_at(self._at_ns)
 
-    def _inputs_of(self, downtime: Downtime) -> list[StoryStep]:
+    def _inputs_of(self, downtime: Downtime) -> list[CausalFact]:
         """The actions and faults that are to blame."""
-        return self._first_steps(flow for each in self._causes_of(downtime) for flow in each.inputs)
+        return self._first_facts(flow for each in self._causes_of(downtime) for flow in each.inputs)
 
-    def _first_steps(self, flows: Iterable[int]) -> list[StoryStep]:
-        steps = [step for flow in dict.fromkeys(flows) for step in self._log.of_flow(flow, self._at_ns)[:1]]
-        return steps[-MOST_INPUTS:]
+    def _first_facts(self, flows: Iterable[int]) -> list[CausalFact]:
+        facts = [fact for flow in dict.fromkeys(flows) for fact in self._log.of_flow(flow, self._at_ns)[:1]]
+        return facts[-MOST_INPUTS:]
 
     def _end_ns(self, downtime: Downtime) -> int:
         return self._at_ns if downtime.until_ns is None else min(downtime.until_ns, self._at_ns)

@@ -15,22 +15,22 @@ from orrery.machinery.resources import PODS
 from orrery.machinery.selectors import of_workload
 from orrery.run.diagnosis.blockages import claims, services, workloads
 from orrery.run.diagnosis.blockages.blockage import Blockage
-from orrery.run.facts.steps.log import StoryStep
+from orrery.run.facts.causal.log import CausalFact
 from orrery.run.narration.why.instant import RunAtInstant
 from orrery.run.words import names
 
 
 class StoryEndings(RunAtInstant):
-    def _pod_ending(self, pods: Sequence[Object]) -> list[StoryStep]:
+    def _pod_ending(self, pods: Sequence[Object]) -> list[CausalFact]:
         blocked = workloads.of_pods(self._evidence, pods)
         return self._told(blocked[1] if blocked else None)
 
-    def _service_ending(self, service: Object, pods: Sequence[Object], ready: Sequence[Object]) -> list[StoryStep]:
+    def _service_ending(self, service: Object, pods: Sequence[Object], ready: Sequence[Object]) -> list[CausalFact]:
         if not pods:
             return self._told(services.selector(self._evidence, service))
         return self._told(services.target_port(self._evidence, service, ready)) if ready else self._pod_ending(pods)
 
-    def _object_ending(self, document: Object) -> list[StoryStep]:
+    def _object_ending(self, document: Object) -> list[CausalFact]:
         """Returns the last lines for a claim or a workload."""
         if document.get("kind") == "PersistentVolumeClaim":
             return self._told(claims.of_claim(self._evidence, document))
@@ -53,5 +53,5 @@ class StoryEndings(RunAtInstant):
         blocked = workloads.of_pods(self._evidence, own)
         return self._told(workloads.in_template(document, blocked[1]) if blocked else None)
 
-    def _told(self, found: Blockage | None) -> list[StoryStep]:
-        return [found.step(self._at_ns)] if found is not None else []
+    def _told(self, found: Blockage | None) -> list[CausalFact]:
+        return [found.fact(self._at_ns)] if found is not None else []

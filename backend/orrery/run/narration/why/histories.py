@@ -1,4 +1,4 @@
-"""The steps that made the state of a Pod, a node or another object.
+"""The facts that made the state of a Pod, a node or another object.
 
 They go back to an action or a fault, and end with what the thing is waiting for and the field that is wrong. They say
 so if a thing has been there from the start, or if a cause is no longer kept.
@@ -27,12 +27,12 @@ from orrery.records.figures import Tone
 from orrery.records.stories import Story
 from orrery.run.diagnosis.blockages import placement
 from orrery.run.diagnosis.chains.link import ChainLink
+from orrery.run.facts.causal.log import CausalFact
+from orrery.run.facts.causal.objects import SCALED_FIRST
 from orrery.run.facts.scheduling.eligible_nodes import selected_nodes
-from orrery.run.facts.steps.log import StoryStep
-from orrery.run.facts.steps.objects import SCALED_FIRST
 from orrery.run.facts.workloads.pods_and_nodes import readiness
 from orrery.run.facts.workloads.status import PRESSURES, taints_of
-from orrery.run.narration.stories.lines import MOST_LINES, story_of
+from orrery.run.narration.flows.lines import MOST_LINES, story_of
 from orrery.run.narration.why.downtimes import DowntimeStories
 from orrery.run.narration.why.endings import StoryEndings
 from orrery.run.narration.why.instant import MOST_FAULTS
@@ -71,10 +71,10 @@ class Histories(UnmetNeeds, StoryEndings, DowntimeStories, RunningSteps):
         name = names.pod_name(key)
         node = node_name_of(pod) if pod is not None else ""
         faults = self._faults_of(node, silencing=True) if node else []
-        ends = [step for step in own if step.kind in ("deleted", "evicted", "gone")]
-        ends = ends or [step for step in own[-1:] if step.kind == "lost"]
+        ends = [fact for fact in own if fact.kind in ("deleted", "evicted", "gone")]
+        ends = ends or [fact for fact in own[-1:] if fact.kind == "lost"]
         title = _question(name, pod)
-        if _is_well(pod) and any(step.kind == "restarted" for step in own):
+        if _is_well(pod) and any(fact.kind == "restarted" for fact in own):
             title = localized("Why was {name} restarted?", "{name}(은/는) 왜 다시 시작되었나요?", name=name)
         if _is_well(pod) and outlook != "settled":
             title = _what_is_wrong(name)
@@ -84,37 +84,37 @@ class Histories(UnmetNeeds, StoryEndings, DowntimeStories, RunningSteps):
             )
         if faults and _is_well(pod):
             title = localized("Why does {name} still show Running?", "{name}(은/는) 왜 아직 Running인가요?", name=name)
-            steps = list(faults)
+            facts = list(faults)
         elif ends:  # then its beginning does not matter
-            steps = self._with_causes([*ends, *faults, *self._why_unheard(node)], address)
+            facts = self._with_causes([*ends, *faults, *self._why_unheard(node)], address)
         else:
             if pod is not None and not node:
                 is_refused = bool(own) and own[-1].kind == "unschedulable"
                 faults = self._closed_nodes(pod) if is_refused else self._control_plane_faults()
-            restarts = [step for step in own if step.kind == "restarted"]
+            restarts = [fact for fact in own if fact.kind == "restarted"]
             reboot = self._last_reboot(node, own[0].time_ns, restarts[-1].time_ns) if restarts else []
             is_stuck = bool(own) and own[-1].kind in ("blocked", "unschedulable")
             withheld = self._withheld(pod, own[-1]) if pod is not None and is_stuck else ()
             causes = (*faults, *reboot, *withheld, *self._why_unheard(node))
-            steps = self._with_causes([*_latest_round(own, _is_well(pod)), *causes], address)
-            if not any(step.kind == "created" for step in own):
-                steps.insert(0, self._beginning(name, self._was_there(PODS, key)))
-        steps += self._pod_waits(pod, own) if pod is not None else ()
-        steps += self._pod_ending([pod]) if pod is not None and not ends else ()
-        for restart in [step for step in steps if step.kind == "restarted"][:-1]:
-            if len(steps) > MOST_LINES:
-                steps.remove(restart)
-        return story_of(title, steps)
+            facts = self._with_causes([*_latest_round(own, _is_well(pod)), *causes], address)
+            if not any(fact.kind == "created" for fact in own):
+                facts.insert(0, self._beginning(name, self._was_there(PODS, key)))
+        facts += self._pod_waits(pod, own) if pod is not None else ()
+        facts += self._pod_ending([pod]) if pod is not None and not ends else ()
+        for restart in [fact for fact in facts if fact.kind == "restarted"][:-1]:
+            if len(facts) > MOST_LINES:
+                facts.remove(restart)
+        return story_of(title, facts)
 
-    def _closed_nodes(self, pod: Object) -> list[StoryStep]:
-        """The steps that closed nodes for new Pods, if that is why this one has none."""
+    def _closed_nodes(self, pod: Object) -> list[CausalFact]:
+        """The facts that closed nodes for new Pods, if that is why this one has none."""
         found, kinds = placement.of_refusal(self._evidence, pod), ["cordoned", "tainted", "not-ready"]
         if found is None or found.kind != "closed-nodes":
             kinds = ["tainted"] if found is not None and found.name in ("taint", "toleration") else []
-        hosts = dict.fromkeys(step.subject for kind in kinds for step in self._log.of_kind(kind, self._at_ns))
+        hosts = dict.fromkeys(fact.subject for kind in kinds for fact in self._log.of_kind(kind, self._at_ns))
         nodes = [host.removeprefix("host:") for host in hosts]
         wanted = selected_nodes(pod, filter(None, (self._document(NODES, "", node) for node in nodes)))
-        states = [step for node in wanted for step in self._node_state(node) if step.kind in kinds]
+        states = [fact for node in wanted for fact in self._node_state(node) if fact.kind in kinds]
         return states[-MOST_FAULTS:]
 
     # -- nodes
@@ -124,15 +124,15 @@ class Histories(UnmetNeeds, StoryEndings, DowntimeStories, RunningSteps):
         if node is None and name not in self._cluster.kernel.hosts:
             return None
         faults, state = self._faults_of(name, silencing=False), self._node_state(name)
-        if faults or any(step.tone != "ok" for step in state):  # then an earlier recovery explains nothing
-            state = [step for step in state if step.tone != "ok"]
-        changed_ns = max((step.time_ns for step in state), default=0)
+        if faults or any(fact.tone != "ok" for fact in state):  # then an earlier recovery explains nothing
+            state = [fact for fact in state if fact.tone != "ok"]
+        changed_ns = max((fact.time_ns for fact in state), default=0)
         reboot = [] if faults else self._last_reboot(name, changed_ns, self._at_ns)
-        if reboot and all(step.tone == "ok" for step in state):  # it was too short for the Node to change
+        if reboot and all(fact.tone == "ok" for fact in state):  # it was too short for the Node to change
             state = []
-        steps = self._with_causes([*state, *faults, *reboot, *self._why_unheard(name)], f"host:{name}")
-        if not steps:
-            steps = [self._beginning(name, node is None or self._was_there(NODES, f"/{name}"))]
+        facts = self._with_causes([*state, *faults, *reboot, *self._why_unheard(name)], f"host:{name}")
+        if not facts:
+            facts = [self._beginning(name, node is None or self._was_there(NODES, f"/{name}"))]
         status = "NotReady" if node is not None and readiness(dict(node)) != "True" else "Ready"
         if node is None:
             title: str = localized("What happened to {name}?", "{name}에 무슨 일이 있었나요?", name=name)
@@ -153,26 +153,26 @@ class Histories(UnmetNeeds, StoryEndings, DowntimeStories, RunningSteps):
             title = _what_is_wrong(name)
         else:
             title = _why_status(name, status)
-        return story_of(title, [*steps, *(self._node_waits(node) if node is not None else ())])
+        return story_of(title, [*facts, *(self._node_waits(node) if node is not None else ())])
 
-    def _why_unheard(self, name: str) -> list[StoryStep]:
+    def _why_unheard(self, name: str) -> list[CausalFact]:
         """The faults behind a node's unknown state: its own, or else those of the load balancer."""
         node = self._document(NODES, "", name) if name else None
         if node is None or readiness(dict(node)) != "Unknown":
             return []
         return self._faults_of(name, silencing=True) or self._entry_faults()
 
-    def _node_state(self, name: str) -> list[StoryStep]:
-        """The steps whose effect on a node still holds."""
+    def _node_state(self, name: str) -> list[CausalFact]:
+        """The facts whose effect on a node still holds."""
         node = self._document(NODES, "", name) or {}
-        latest: dict[str, StoryStep] = {}
-        for step in self._log.of(f"host:{name}", self._at_ns):
-            if step.kind in ("not-ready", "node-ready", "created Node", "deleted Node"):
-                latest["readiness" if "ready" in step.kind else "existence"] = step
-            elif step.kind in ("cordoned", "uncordoned"):
-                latest["cordon"] = step
-            elif step.part in taints_of(node) or (step.kind == "pressure" and condition_is_true(node, step.part)):
-                latest[step.part] = step
+        latest: dict[str, CausalFact] = {}
+        for fact in self._log.of(f"host:{name}", self._at_ns):
+            if fact.kind in ("not-ready", "node-ready", "created Node", "deleted Node"):
+                latest["readiness" if "ready" in fact.kind else "existence"] = fact
+            elif fact.kind in ("cordoned", "uncordoned"):
+                latest["cordon"] = fact
+            elif fact.part in taints_of(node) or (fact.kind == "pressure" and condition_is_true(node, fact.part)):
+                latest[fact.part] = fact
         return list(latest.values())
 
     # -- Services and other objects
@@ -189,17 +189,17 @@ class Histories(UnmetNeeds, StoryEndings, DowntimeStories, RunningSteps):
             and not pod_is_terminal(pod)
         ]
         ready = [pod for pod in pods if _is_well(pod)]
-        written = [step for step in self._log.of(address, self._at_ns) if step.kind.endswith("Service")][-1:]
+        written = [fact for fact in self._log.of(address, self._at_ns) if fact.kind.endswith("Service")][-1:]
         told = [*written, *filter(None, [self._last(address, "endpoints")])]
         if not dig(service, "status", "loadBalancer", "ingress"):
             told += filter(None, [self._last(address, "warned")])
         unwell = next((f"pod:{uid_of(pod)}" for pod in pods if not _is_well(pod)), "")
-        told += [step for step in self._log.of(unwell, self._at_ns) if not step.minor][-1:]
+        told += [fact for fact in self._log.of(unwell, self._at_ns) if not fact.minor][-1:]
         told += self._why_unheard(next((node_name_of(pod) for pod in pods if not _is_well(pod)), ""))
-        steps = self._with_causes(told, unwell or address, brief=True)
+        facts = self._with_causes(told, unwell or address, brief=True)
         if not written:
             key = f"{service['metadata']['namespace']}/{name_of(service)}"
-            steps.insert(0, self._beginning(name, self._was_there(by_name("services") or PODS, key)))
+            facts.insert(0, self._beginning(name, self._was_there(by_name("services") or PODS, key)))
         parts: dict[str, Any] = {
             "labels": names.cut(",".join(f"{k}={v}" for k, v in selector.items())),
             "count": len(pods),
@@ -227,64 +227,64 @@ class Histories(UnmetNeeds, StoryEndings, DowntimeStories, RunningSteps):
                 )
             )
         tone: Tone = "ok" if ready else "bad" if selector else "plain"
-        end_ns = steps[-1].time_ns
-        state = StoryStep("state", address, f"Service {name}", text, tone, began_ns=end_ns, time_ns=end_ns)
+        end_ns = facts[-1].time_ns
+        state = CausalFact("state", address, f"Service {name}", text, tone, began_ns=end_ns, time_ns=end_ns)
         unserved = [*self._unserved(service, state), *self._service_ending(service, pods, ready)]
         if ready and unserved:
             title = localized("Why is {name} unreachable?", "{name}에는 왜 접속할 수 없나요?", name=name)
         if (downtime := self._lasting_downtime(address)) is None:
             title = _what_is_wrong(name) if ready and unserved and len(service["spec"]["ports"]) > 1 else title
-            return story_of(title, [*steps, *self._last_outage(address), state, *unserved])
+            return story_of(title, [*facts, *self._last_outage(address), state, *unserved])
         if ready and not unserved:
             title = _WHY_FAILING[downtime.state == "partly"].filled({"name": name})
         if inputs := self._inputs_of(downtime):  # the last change of the Service itself may have nothing to do with it
-            unrelated = {one for step in written for one in step.flows} - {one for step in inputs for one in step.flows}
-            steps = [step for step in steps if unrelated.isdisjoint(step.flows)]
-        steps += [step for step in inputs if step not in steps]
-        steps.sort(key=lambda step: step.number)
-        return story_of(title, [*steps, state, *self._lines_of(downtime), *self._stall(), *unserved])
+            unrelated = {one for fact in written for one in fact.flows} - {one for fact in inputs for one in fact.flows}
+            facts = [fact for fact in facts if unrelated.isdisjoint(fact.flows)]
+        facts += [fact for fact in inputs if fact not in facts]
+        facts.sort(key=lambda fact: fact.number)
+        return story_of(title, [*facts, state, *self._lines_of(downtime), *self._stall(), *unserved])
 
     def _other(self, address: str, resource: Resource, document: Object, chain: Sequence[ChainLink]) -> Story:
         """`chain`: the answer, whose faults and failures belong to the history."""
         name, outlook = names.cut(name_of(document)), chain[-1].outlook
-        own = [step for step in self._log.of(address, self._at_ns) if step.subject == address]
+        own = [fact for fact in self._log.of(address, self._at_ns) if fact.subject == address]
         ending = self._object_ending(document)
         root = self._faults_in(chain) or self._failure_in(chain, address)
         changes = self._with_causes([*own[:1], *own[-1:], *self._scaled_first(address)], address)
-        steps = [step for _, step in sorted({step.number: step for step in (*changes, *root)}.items())]
+        facts = [fact for _, fact in sorted({fact.number: fact for fact in (*changes, *root)}.items())]
         if not own:
             key = f"{document['metadata'].get('namespace', '')}/{name_of(document)}"
-            steps.insert(0, self._beginning(name, self._was_there(resource, key)))
+            facts.insert(0, self._beginning(name, self._was_there(resource, key)))
         if ending or outlook == "blocked":
             title = _what_is_wrong(name)
         elif outlook == "waits":
             title = localized("What is {name} waiting for?", "{name}(은/는) 무엇을 기다리나요?", name=name)
         else:
             title = localized("Why is {name} in this state?", "{name}(은/는) 왜 이 상태인가요?", name=name)
-        return story_of(title, [*steps, *ending])
+        return story_of(title, [*facts, *ending])
 
-    def _faults_in(self, chain: Sequence[ChainLink]) -> list[StoryStep]:
+    def _faults_in(self, chain: Sequence[ChainLink]) -> list[CausalFact]:
         """Returns the lasting faults that an answer names."""
-        named = self._first_steps(flow for each in chain for flow in each.inputs)
+        named = self._first_facts(flow for each in chain for flow in each.inputs)
         return [fault for fault in self._faults() if fault in named]
 
-    def _failure_in(self, chain: Sequence[ChainLink], address: str) -> list[StoryStep]:
+    def _failure_in(self, chain: Sequence[ChainLink], address: str) -> list[CausalFact]:
         """Returns the last failure of the Pod that an answer finds in trouble, with its causes. From before that Pod
         was last ready, only lasting faults count."""
         pods = [each.about for each in chain if each.about is not None and each.about["kind"] == PODS.kind]
-        own = self._evidence.steps(pods[-1]) if pods and not _is_well(pods[-1]) else []
-        failure = next((step for step in reversed(own) if step.tone == "bad"), None)
+        own = self._evidence.facts(pods[-1]) if pods and not _is_well(pods[-1]) else []
+        failure = next((fact for fact in reversed(own) if fact.tone == "bad"), None)
         if failure is None:
             return []
-        ready = max((step.number for step in own if step.kind == "ready" and step.number < failure.number), default=0)
+        ready = max((fact.number for fact in own if fact.kind == "ready" and fact.number < failure.number), default=0)
         lasting = self._faults()
-        return [step for step in self._with_causes([failure], address) if step.number > ready or step in lasting]
+        return [fact for fact in self._with_causes([failure], address) if fact.number > ready or fact in lasting]
 
-    def _scaled_first(self, address: str) -> list[StoryStep]:
+    def _scaled_first(self, address: str) -> list[CausalFact]:
         """The scaling that came before a rollout, if an object's last change has caused one."""
-        flows = [flow for step in self._log.of(address, self._at_ns) if step.subject == address for flow in step.flows]
+        flows = [flow for fact in self._log.of(address, self._at_ns) if fact.subject == address for flow in fact.flows]
         return [
-            step for flow in flows[-1:] for step in self._log.of_flow(flow, self._at_ns) if step.kind == SCALED_FIRST
+            fact for flow in flows[-1:] for fact in self._log.of_flow(flow, self._at_ns) if fact.kind == SCALED_FIRST
         ]
 
 
@@ -292,13 +292,13 @@ def _is_well(pod: Object | None) -> bool:
     return pod is not None and pod_is_ready(pod) and not is_deleting(pod)
 
 
-def _latest_round(own: list[StoryStep], is_well: bool) -> list[StoryStep]:
+def _latest_round(own: list[CausalFact], is_well: bool) -> list[CausalFact]:
     """Of what repeats in a Pod's life only the last time is told, except for the restarts and the first exit."""
-    latest = {(step.kind, step.part if step.kind == "started" else ""): step for step in own}
-    restarts = [step for step in own if step.kind == "restarted"][-MOST_LINES:]
-    first_exit = [step for step in own if step.kind == "exited"][:1]
-    steps = [*latest.values(), *restarts, *first_exit]
-    return [step for step in steps if not (is_well and step.kind == "readiness" and not step.setting)]
+    latest = {(fact.kind, fact.part if fact.kind == "started" else ""): fact for fact in own}
+    restarts = [fact for fact in own if fact.kind == "restarted"][-MOST_LINES:]
+    first_exit = [fact for fact in own if fact.kind == "exited"][:1]
+    facts = [*latest.values(), *restarts, *first_exit]
+    return [fact for fact in facts if not (is_well and fact.kind == "readiness" and not fact.setting)]
 
 
 def _what_is_wrong(name: str) -> str:

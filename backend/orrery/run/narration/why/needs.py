@@ -5,22 +5,22 @@ from collections.abc import Iterator
 from orrery.kernel import localized
 from orrery.machinery.objects import Object, dig
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS
-from orrery.run.facts.steps.log import StoryStep
-from orrery.run.facts.steps.pods import NEEDED
+from orrery.run.facts.causal.log import CausalFact
+from orrery.run.facts.causal.pods import NEEDED
 from orrery.run.narration.why.instant import RunAtInstant
 from orrery.run.words import names
 
 
 class UnmetNeeds(RunAtInstant):
-    def _withheld(self, pod: Object, obstacle: StoryStep) -> Iterator[StoryStep]:
+    def _withheld(self, pod: Object, obstacle: CausalFact) -> Iterator[CausalFact]:
         """The deletion of an object that an obstacle names, and the warnings about the Pod's unbound claims."""
         namespace = pod["metadata"]["namespace"]
         for kind in NEEDED:
-            for step in self._log.of_kind(f"deleted {kind}", self._at_ns):
-                where, _, name = step.name.partition("/")
+            for fact in self._log.of_kind(f"deleted {kind}", self._at_ns):
+                where, _, name = fact.name.partition("/")
                 is_named = where == namespace and f'{kind.lower()} "{name}"' in obstacle.detail
-                if is_named and self._log.of(step.subject, self._at_ns)[-1] is step:
-                    yield step
+                if is_named and self._log.of(fact.subject, self._at_ns)[-1] is fact:
+                    yield fact
         for volume in dig(pod, "spec", "volumes", default=()):
             name = dig(volume, "persistentVolumeClaim", "claimName", default="")
             claim = self._document(PERSISTENTVOLUMECLAIMS, namespace, name)
@@ -28,9 +28,9 @@ class UnmetNeeds(RunAtInstant):
                 address = f"object:object/{PERSISTENTVOLUMECLAIMS.plural}/{namespace}/{name}"
                 yield from filter(None, [self._last(address, "warned")])
 
-    def _unserved(self, service: Object, since: StoryStep) -> list[StoryStep]:
+    def _unserved(self, service: Object, since: CausalFact) -> list[CausalFact]:
         """Why a Service may not answer although it has endpoints. `since`: its line about them."""
-        steps = []
+        facts = []
         if dig(service, "spec", "type") == "LoadBalancer" and not dig(service, "status", "loadBalancer", "ingress"):
             text = (
                 localized("is waiting for the cloud load balancer", "클라우드의 로드 밸런서를 기다립니다")
@@ -40,5 +40,5 @@ class UnmetNeeds(RunAtInstant):
                     "클라우드가 없어 외부 IP가 pending에 머뭅니다",
                 )
             )
-            steps.append(self._running(names.CLUSTER, text, since))
-        return steps
+            facts.append(self._running(names.CLUSTER, text, since))
+        return facts

@@ -1,4 +1,4 @@
-"""The last step of a Pod's or a node's history, which is not over: who waits, and for which setting."""
+"""The last fact of a Pod's or a node's history, which is not over: who waits, and for which setting."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -9,9 +9,9 @@ from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import Object, dig, is_deleting, name_of, node_name_of, pod_is_terminal
 from orrery.node.kubelet import reasons
 from orrery.run.diagnosis.faults.control_plane import CONTROLLERS
+from orrery.run.facts.causal.log import CausalFact
+from orrery.run.facts.causal.pods import KUBELET
 from orrery.run.facts.objects.reports import Report
-from orrery.run.facts.steps.log import StoryStep
-from orrery.run.facts.steps.pods import KUBELET
 from orrery.run.facts.workloads.pods_and_nodes import readiness
 from orrery.run.facts.workloads.status import taints_of
 from orrery.run.narration.why.instant import RunAtInstant
@@ -20,7 +20,7 @@ from orrery.run.words.reasons.kubelet import probe_setting
 
 
 class RunningSteps(RunAtInstant):
-    def _pod_waits(self, pod: Object, own: list[StoryStep]) -> list[StoryStep]:
+    def _pod_waits(self, pod: Object, own: list[CausalFact]) -> list[CausalFact]:
         host, last = node_name_of(pod), own[-1] if own else None
         is_silent = bool(host and self._inquiry.silences.of_kubelet(host, self._at_ns))
         if is_deleting(pod):
@@ -31,13 +31,13 @@ class RunningSteps(RunAtInstant):
             return [self._running(names.SCHEDULER, _why_unplaced(pod, last), last)]
         if (awaited := self._inquiry.report(pod, EvictionAwaited)) is not None:
             text = localized("is waiting before evicting the Pod", "Pod를 축출하기 전에 기다립니다")
-            step = self._running(names.TAINT_EVICTION, text, None, settings.toleration(awaited.reason.toleration_s))
-            return [replace(step, began_ns=awaited.reason.from_ns)]
+            fact = self._running(names.TAINT_EVICTION, text, None, settings.toleration(awaited.reason.toleration_s))
+            return [replace(fact, began_ns=awaited.reason.from_ns)]
         if is_silent:
             return self._node_waits(self._inquiry.node(host))
-        return [step for report in self._inquiry.reports(pod) for step in self._of_kubelet(report, last)]
+        return [fact for report in self._inquiry.reports(pod) for fact in self._of_kubelet(report, last)]
 
-    def _ending(self, pod: Object, last: StoryStep | None, *, is_silent: bool) -> StoryStep:
+    def _ending(self, pod: Object, last: CausalFact | None, *, is_silent: bool) -> CausalFact:
         grace_s, finalizers = (dig(pod, "metadata", each) for each in ("deletionGracePeriodSeconds", "finalizers"))
         if finalizers and not grace_s:
             text = localized(
@@ -52,7 +52,7 @@ class RunningSteps(RunAtInstant):
         text = localized("is waiting for the containers to stop", "컨테이너가 끝나기를 기다립니다")
         return self._running(KUBELET, text, last, f"terminationGracePeriodSeconds={grace_s or 0}")
 
-    def _of_kubelet(self, report: Report[Reason], last: StoryStep | None) -> list[StoryStep]:
+    def _of_kubelet(self, report: Report[Reason], last: CausalFact | None) -> list[CausalFact]:
         setting = ""
         match report.reason:
             case reasons.RestartBackOff(back_off_s=seconds):
@@ -77,11 +77,11 @@ class RunningSteps(RunAtInstant):
                 return []
         return [self._running(KUBELET, text, last, setting)]
 
-    def _node_waits(self, node: Object) -> list[StoryStep]:
+    def _node_waits(self, node: Object) -> list[CausalFact]:
         faults = self._faults_of(name_of(node), silencing=True)
         if not faults:
             since = self._last(f"host:{name_of(node)}", "pressure")
-            own = [step for report in self._inquiry.reports(node) for step in self._of_kubelet(report, since)]
+            own = [fact for report in self._inquiry.reports(node) for fact in self._of_kubelet(report, since)]
             return [*self._pressure_taints(node, since), *own]
         if not self._inquiry.silences.works(CONTROLLERS, self._at_ns):
             return self._stall()
@@ -91,7 +91,7 @@ class RunningSteps(RunAtInstant):
         grace = settings.node_grace(self._cluster.config.node_monitor_grace_period_ns)
         return [self._running(names.NODE_CONTROLLER, text, faults[0], grace)]
 
-    def _pressure_taints(self, node: Object, since: StoryStep | None) -> Iterator[StoryStep]:
+    def _pressure_taints(self, node: Object, since: CausalFact | None) -> Iterator[CausalFact]:
         for taint in (each.rpartition("/")[2] for each in taints_of(node) if each.endswith("-pressure:NoSchedule")):
             text = localized(
                 "keeps new Pods away with the taint {taint}", "{taint} 테인트로 새 Pod의 배치를 막습니다", taint=taint
@@ -99,7 +99,7 @@ class RunningSteps(RunAtInstant):
             yield self._running(names.NODE_CONTROLLER, text, since)
 
 
-def _why_unplaced(pod: Object, last: StoryStep | None) -> str:
+def _why_unplaced(pod: Object, last: CausalFact | None) -> str:
     if last is not None and last.kind != "created":
         return localized("will retry when the cluster changes", "클러스터가 바뀌면 다시 시도합니다")
     if gates := dig(pod, "spec", "schedulingGates"):

@@ -9,7 +9,7 @@ from orrery.records.base import DisplayText, Words
 from orrery.records.figures import Bar, Bars, Figure, Panel, Stretch
 from orrery.records.stories import Story, StoryLine
 from orrery.records.texts import words
-from orrery.run.narration.stories.flow_story import flow_story
+from orrery.run.narration.flows.flow_story import flow_story
 from orrery.run.words.names import pod_name
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
@@ -63,7 +63,7 @@ def _story(run: PictureRun, subject: str) -> Story | None:
         return run.projections.why_at(run.kernel.now_ns).about(subject)
     if not (number.isascii() and number.isdigit() and len(number) < 18):
         return None
-    return flow_story(run.projections.steps.log, run.history, int(number), run.kernel.now_ns)
+    return flow_story(run.projections.causal.log, run.history, int(number), run.kernel.now_ns)
 
 
 def _spans(lines: tuple[StoryLine, ...]) -> list[tuple[float, float]]:

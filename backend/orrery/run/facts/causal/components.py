@@ -8,7 +8,7 @@ from orrery.cluster.events import BackendChanged
 from orrery.cluster.loadbalancer import CHECK_INTERVAL_NS, FALL, RISE
 from orrery.etcd.events import RaftStateChanged
 from orrery.kernel import MILLISECOND, SECOND, FlowStarted, localized
-from orrery.run.facts.steps.log import StepLog, StoryStep
+from orrery.run.facts.causal.log import CausalFact, FactLog
 from orrery.run.words.names import API_SERVER, component_name, object_name, role_of
 
 WRITES = ("create", "update", "patch", "delete")
@@ -16,13 +16,13 @@ ROUTINE = (404, 409)  # components expect these answers, and try again
 
 
 class ComponentRules:
-    def __init__(self, log: StepLog, cluster: Cluster) -> None:
+    def __init__(self, log: FactLog, cluster: Cluster) -> None:
         self._log = log
         self._cluster = cluster
 
     def stood(self, event: FlowStarted) -> None:
         timing = self._cluster.etcd_timings.get(event.subject) or self._cluster.config.etcd_flags.timing()
-        step = StoryStep(
+        fact = CausalFact(
             "stood",
             f"component:{event.source}",
             component_name(event.source),
@@ -30,25 +30,25 @@ class ComponentRules:
             "wait",
             f"election-timeout={timing.election_ns // MILLISECOND}ms",
         )
-        self._log.add(step, event, self._log.behind(event), flow=event.flow)
+        self._log.add(fact, event, self._log.behind(event), flow=event.flow)
 
     def raft_changed(self, event: RaftStateChanged) -> None:
         if event.role == "leader":
             text = localized("won the election for term {term}", "임기 {term}의 리더로 뽑혔습니다", term=event.term)
-            step = StoryStep("elected", f"component:{event.source}", component_name(event.source), text, "leader")
-            self._log.add(step, event, self._log.at(event.flow) or self._log.behind(event))
+            fact = CausalFact("elected", f"component:{event.source}", component_name(event.source), text, "leader")
+            self._log.add(fact, event, self._log.at(event.flow) or self._log.behind(event))
 
     def leadership_changed(self, event: LeadershipChanged) -> None:
         host, cause = event.source.partition("/")[0], self._log.behind(event)
         subject, actor = f"component:{event.source}", role_of(event.source)
         if not event.leads:
             text = localized("lost the lease on {host}", "{host}에서 Lease를 잃었습니다", host=host)
-            self._log.add(StoryStep("lost-lease", subject, actor, text, "bad"), event, cause)
+            self._log.add(CausalFact("lost-lease", subject, actor, text, "bad"), event, cause)
             return
         text = localized("took over on {host}", "{host}에서 리더를 이어받았습니다", host=host)
         setting = f"leader-elect-lease-duration={LEASE_DURATION_NS // SECOND}s"
-        step = StoryStep("leads", subject, actor, text, "wait", setting if cause and cause.kind == "fault" else "")
-        self._log.leaders[event.source] = self._log.add(step, event, cause)
+        fact = CausalFact("leads", subject, actor, text, "wait", setting if cause and cause.kind == "fault" else "")
+        self._log.leaders[event.source] = self._log.add(fact, event, cause)
 
     def backend_changed(self, event: BackendChanged) -> None:
         host = event.backend.partition("/")[0]
@@ -64,10 +64,10 @@ class ComponentRules:
             seconds=CHECK_INTERVAL_NS / SECOND,
         )
         subject = f"component:{event.source}"
-        step = StoryStep(
+        fact = CausalFact(
             f"backend {event.up}", subject, role_of(event.source), text, "ok" if event.up else "wait", setting
         )
-        self._log.add(step, event, self._log.behind(event))
+        self._log.add(fact, event, self._log.behind(event))
 
     def answered(self, event: RequestAudited) -> None:
         """A write of a person that was refused, or one of a controller that was forbidden. Repeats are left out."""
@@ -98,5 +98,5 @@ class ComponentRules:
         subject = f"refusal:{event.flow}/{event.resource}"
         if self._log.last(subject) is None:
             self._log.add(
-                StoryStep("refused", "", API_SERVER, text, "bad"), event, self._log.behind(event), also=subject
+                CausalFact("refused", "", API_SERVER, text, "bad"), event, self._log.behind(event), also=subject
             )

@@ -1,4 +1,4 @@
-"""Who wrote an object, and because of which step."""
+"""Who wrote an object, and because of which fact."""
 
 from dataclasses import dataclass
 
@@ -9,8 +9,8 @@ from orrery.kernel import MessageSent
 from orrery.machinery.objects import controller_of
 from orrery.machinery.resources import by_kind
 from orrery.run.events.causes import API_REQUEST, RECONCILED, WATCH_EVENT
+from orrery.run.facts.causal.log import CausalFact, FactLog
 from orrery.run.facts.objects.stored import Stored
-from orrery.run.facts.steps.log import StepLog, StoryStep
 from orrery.run.words.names import API_SERVER, controller_name, role_of
 
 
@@ -18,11 +18,11 @@ from orrery.run.words.names import API_SERVER, controller_name, role_of
 class ObjectWrite:
     """`request`: the message of the client. `reconciled`: the report of the controller that sent it."""
 
-    log: StepLog
+    log: FactLog
     event: EtcdApplied
     request: MessageSent | None = None
     reconciled: Reconciled | None = None
-    cause: StoryStep | None = None
+    cause: CausalFact | None = None
     by_person: bool = False
 
     @property
@@ -39,16 +39,16 @@ class ObjectWrite:
 
     @property
     def actor(self) -> str:
-        """For a person's request it is the API server: the person has a step of their own."""
+        """For a person's request it is the API server: the person has a fact of their own."""
         if self.by_person:
             return API_SERVER
         return controller_name(self.controller) if self.controller else role_of(self.component)
 
-    def add(self, step: StoryStep, cause: StoryStep | None = None, *, also: str = "", flow: int = 0) -> None:
+    def add(self, fact: CausalFact, cause: CausalFact | None = None, *, also: str = "", flow: int = 0) -> None:
         """`cause`: a better one than the trace has."""
-        step.reason = self.reason
+        fact.reason = self.reason
         self.log.add(
-            step,
+            fact,
             self.event,
             cause or self.cause,
             enabler=self.log.leaders.get(self.component),
@@ -58,7 +58,7 @@ class ObjectWrite:
         )
 
 
-def write_of(log: StepLog, event: EtcdApplied) -> ObjectWrite:
+def write_of(log: FactLog, event: EtcdApplied) -> ObjectWrite:
     """A client sends its requests one after the other, so that each has the previous one among its causes in the
     trace. The cause of all is the person's action, or what the controller reacted to."""
     write = ObjectWrite(log, event)

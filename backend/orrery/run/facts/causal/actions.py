@@ -4,8 +4,8 @@ from orrery.kernel import FlowStarted, Kernel, LocalizedText, localized
 from orrery.kernel.faults import FAULTS, partition_groups
 from orrery.node.events import ProgramFaultChanged
 from orrery.run.events.flow_titles import parse_title
+from orrery.run.facts.causal.log import CausalFact, FactLog
 from orrery.run.facts.machines.open_faults import OpenFaults, is_repair
-from orrery.run.facts.steps.log import StepLog, StoryStep
 from orrery.run.words.fault_texts import FAULT_TEXTS
 from orrery.run.words.names import DELETED, YOU, component_name, cut, object_name, pod_name
 
@@ -47,7 +47,7 @@ def ran(command: str, most: int) -> LocalizedText:
     return localized("ran {command}", "{command} 실행", command=cut(command, most))
 
 
-def action_step(event: FlowStarted) -> StoryStep:
+def action_fact(event: FlowStarted) -> CausalFact:
     """A request from the page or a real client, or a command in a terminal."""
     what, arguments = parse_title(event)
     if what in _REQUESTS:
@@ -55,27 +55,27 @@ def action_step(event: FlowStarted) -> StoryStep:
         text = _REQUESTS[what].filled({**arguments, "object": name, "what": name})
     else:
         text = ran(event.title, 64)
-    return StoryStep("action", "", YOU, text, "violet", part=event.source, sudden=True)
+    return CausalFact("action", "", YOU, text, "violet", part=event.source, sudden=True)
 
 
 class ActionRules:
-    def __init__(self, log: StepLog, kernel: Kernel) -> None:
+    def __init__(self, log: FactLog, kernel: Kernel) -> None:
         self._log, self._kernel = log, kernel
         self._open = OpenFaults()
         self._unnamed: int | None = None  # a flow
 
     def started(self, event: FlowStarted) -> None:
         if event.kind == "request":
-            self._log.add(action_step(event), event, None, flow=event.flow)
+            self._log.add(action_fact(event), event, None, flow=event.flow)
             if event.title == "kubectl apply -f -":
                 self._unnamed = event.flow
         elif event.kind == "fault":
             self._fault(event)
 
     def wrote(self, flow: int, path: str) -> None:
-        """`kubectl apply -f -` does not say what it applies, so the step is named after the first object."""
-        if flow == self._unnamed and (steps := self._log.of_flow(flow)):
-            steps[0].text, self._unnamed = _REQUESTS["apply"].filled({"object": object_name(path)}), None
+        """`kubectl apply -f -` does not say what it applies, so the fact is named after the first object."""
+        if flow == self._unnamed and (facts := self._log.of_flow(flow)):
+            facts[0].text, self._unnamed = _REQUESTS["apply"].filled({"object": object_name(path)}), None
 
     def _fault(self, event: FlowStarted) -> None:
         fault, repairs = event.title.partition(" ")[0], is_repair(event.title.partition(" ")[0])
@@ -94,7 +94,7 @@ class ActionRules:
                 if repairs
                 else localized("injected a fault: {title}", "장애 주입: {title}", title=title)
             )
-        step = StoryStep(
+        fact = CausalFact(
             "repair" if repairs else "fault",
             "",
             YOU,
@@ -104,9 +104,9 @@ class ActionRules:
             sudden=True,
             detail=event.subject if fault == "partition" else "",
         )
-        self._log.add(step, event, None, flow=event.flow)
-        self._follow(step.number, fault, event.subject, event.time_ns)
-        step.places = () if repairs else _places(self._kernel, fault, event.subject)
+        self._log.add(fact, event, None, flow=event.flow)
+        self._follow(fact.number, fault, event.subject, event.time_ns)
+        fact.places = () if repairs else _places(self._kernel, fault, event.subject)
 
     def restarted(self, component: str, time_ns: int) -> None:
         """A supervisor has restarted a process, which ends its fault."""
@@ -117,8 +117,8 @@ class ActionRules:
         if not event.is_present:
             self._follow(0, f"heal-{event.fault}", f"{event.pod}/{event.container}", event.time_ns)
 
-    def _follow(self, step: int, fault: str, subject: str, time_ns: int) -> None:
-        for number in self._open.follow(step, fault, subject):
+    def _follow(self, fact: int, fault: str, subject: str, time_ns: int) -> None:
+        for number in self._open.follow(fact, fault, subject):
             if (over := self._log.get(number)) is not None:
                 over.ended_ns = time_ns
 

@@ -1,4 +1,4 @@
-"""From steps to the lines of a story."""
+"""From facts to the lines of a story."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -6,11 +6,11 @@ from dataclasses import replace
 from orrery.kernel import localized
 from orrery.records.stories import Story, StoryLine
 from orrery.records.texts import localize
-from orrery.run.facts.steps.log import StoryStep
+from orrery.run.facts.causal.log import CausalFact
 from orrery.run.words.names import CLUSTER
 
 MOST_LINES = 10
-RUNNING = "running"  # the kind of a step that is not over
+RUNNING = "running"  # the kind of a fact that is not over
 AFTERMATH = ("gone", "endpoints")
 
 _SEVERAL = {
@@ -27,27 +27,27 @@ _SEVERAL = {
 }
 
 
-def line_of(step: StoryStep) -> StoryLine:
+def line_of(fact: CausalFact) -> StoryLine:
     return StoryLine(
-        actor=step.actor,
-        text=step.text,
-        tone=step.tone,
-        start_ns=step.began_ns,
-        end_ns=step.time_ns,
-        setting=step.setting,
-        detail=step.detail,
-        running=step.kind == RUNNING,
-        address=step.subject,
-        flow=step.flows[-1] if step.flows else 0,
-        event=step.event,
-        after=step.after,
+        actor=fact.actor,
+        text=fact.text,
+        tone=fact.tone,
+        start_ns=fact.began_ns,
+        end_ns=fact.time_ns,
+        setting=fact.setting,
+        detail=fact.detail,
+        running=fact.kind == RUNNING,
+        address=fact.subject,
+        flow=fact.flows[-1] if fact.flows else 0,
+        event=fact.event,
+        after=fact.after,
     )
 
 
-def joined(steps: Sequence[StoryStep], kind: str) -> StoryStep:
-    """Several steps of one kind as one, from the beginning of the first to the last. Of one Pod, only the last."""
-    first, last = steps[0], steps[-1]
-    count = len(dict.fromkeys(step.subject for step in steps))
+def joined(facts: Sequence[CausalFact], kind: str) -> CausalFact:
+    """Several facts of one kind as one, from the beginning of the first to the last. Of one Pod, only the last."""
+    first, last = facts[0], facts[-1]
+    count = len(dict.fromkeys(fact.subject for fact in facts))
     if count == 1 and last.subject.startswith("pod:"):
         return last
     text = last.text
@@ -61,24 +61,24 @@ def joined(steps: Sequence[StoryStep], kind: str) -> StoryStep:
         last,
         text=text,
         number=first.number,
-        began_ns=min(step.began_ns for step in steps),
+        began_ns=min(fact.began_ns for fact in facts),
         event=first.event,
         after=first.after,
         subject=last.subject if count == 1 else "",
     )
 
 
-def story_of(title: str, steps: Sequence[StoryStep]) -> Story:
-    """Of too many steps the minor ones are left out, then the aftermath, then those in the middle."""
-    told = list(steps)
-    for step in sorted(steps, key=lambda step: (step.minor, step.number), reverse=True):
-        if (step.minor or step.kind in AFTERMATH) and len(told) > MOST_LINES:
-            told.remove(step)
+def story_of(title: str, facts: Sequence[CausalFact]) -> Story:
+    """Of too many facts the minor ones are left out, then the aftermath, then those in the middle."""
+    told = list(facts)
+    for fact in sorted(facts, key=lambda fact: (fact.minor, fact.number), reverse=True):
+        if (fact.minor or fact.kind in AFTERMATH) and len(told) > MOST_LINES:
+            told.remove(fact)
     if len(told) > MOST_LINES:
         head = MOST_LINES // 2 - 1
         middle = told[head : head + len(told) - MOST_LINES + 1]
         text = localized("took {count} further steps", "{count}단계를 더 거쳤습니다", count=len(middle))
         told[head : head + len(middle)] = [
-            StoryStep("more", "", CLUSTER, text, "plain", began_ns=middle[0].began_ns, time_ns=middle[-1].time_ns)
+            CausalFact("more", "", CLUSTER, text, "plain", began_ns=middle[0].began_ns, time_ns=middle[-1].time_ns)
         ]
     return Story(title=localize(title), lines=tuple(map(line_of, told)))

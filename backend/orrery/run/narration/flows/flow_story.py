@@ -1,4 +1,4 @@
-"""The story of a flow: what led to it and what followed from it, with steps of one kind in one line."""
+"""The story of a flow: what led to it and what followed from it, with facts of one kind in one line."""
 
 from collections.abc import Iterator
 
@@ -11,9 +11,9 @@ from orrery.records.event_details import EventBrief
 from orrery.records.stories import Story
 from orrery.run.events.history import EventHistory, is_quiet
 from orrery.run.events.titles import TITLES
-from orrery.run.facts.steps.actions import action_step
-from orrery.run.facts.steps.log import StepLog, StoryStep
-from orrery.run.narration.stories.lines import joined, story_of
+from orrery.run.facts.causal.actions import action_fact
+from orrery.run.facts.causal.log import CausalFact, FactLog
+from orrery.run.narration.flows.lines import joined, story_of
 from orrery.run.words.names import API_SERVER
 
 MOST_MESSAGES = 60
@@ -28,32 +28,32 @@ _OUTCOMES: dict[type[TraceEvent], str] = {
 }
 
 
-def group_of(step: StoryStep) -> tuple[str, str]:
-    """Steps of one group are one line."""
-    is_stored = step.actor == API_SERVER and step.kind.startswith("created")
-    return ("stored" if is_stored else step.kind, step.part if step.kind == "endpoints" else step.actor)
+def group_of(fact: CausalFact) -> tuple[str, str]:
+    """Facts of one group are one line."""
+    is_stored = fact.actor == API_SERVER and fact.kind.startswith("created")
+    return ("stored" if is_stored else fact.kind, fact.part if fact.kind == "endpoints" else fact.actor)
 
 
-def flow_story(log: StepLog, history: EventHistory, flow: int, at_ns: int) -> Story | None:
+def flow_story(log: FactLog, history: EventHistory, flow: int, at_ns: int) -> Story | None:
     """As far as it had come at an instant. None: nothing of the flow is kept."""
     start = history.event(flow)
-    steps = log.of_flow(flow, at_ns)
-    if not steps and (not isinstance(start, FlowStarted) or start.kind == "eviction"):
+    facts = log.of_flow(flow, at_ns)
+    if not facts and (not isinstance(start, FlowStarted) or start.kind == "eviction"):
         return None if start is None else story_of("", ())
-    if isinstance(start, FlowStarted) and len(steps) <= 1 and start.kind in ("request", "other"):
+    if isinstance(start, FlowStarted) and len(facts) <= 1 and start.kind in ("request", "other"):
         return story_of(start.title, list(_outcomes(history, start, at_ns)))
-    earlier = sorted(log.chain(steps[0]), key=lambda step: step.number)[:-1] if steps else []
-    groups: dict[tuple[str, str], list[StoryStep]] = {}
-    for step in (*earlier, *steps):
-        groups.setdefault(group_of(step), []).append(step)
+    earlier = sorted(log.chain(facts[0]), key=lambda fact: fact.number)[:-1] if facts else []
+    groups: dict[tuple[str, str], list[CausalFact]] = {}
+    for fact in (*earlier, *facts):
+        groups.setdefault(group_of(fact), []).append(fact)
     title = start.title if isinstance(start, FlowStarted) else ""
     lines = (joined(group, kind) for (kind, _), group in groups.items())
-    return story_of(title, sorted(lines, key=lambda step: step.number))
+    return story_of(title, sorted(lines, key=lambda fact: fact.number))
 
 
-def _outcomes(history: EventHistory, start: FlowStarted, at_ns: int) -> Iterator[StoryStep]:
+def _outcomes(history: EventHistory, start: FlowStarted, at_ns: int) -> Iterator[CausalFact]:
     """The action, and the last event of each type that tells how it ended."""
-    previous = action_step(start)
+    previous = action_fact(start)
     previous.event, previous.began_ns, previous.time_ns, previous.flows = (
         start.id,
         start.time_ns,
@@ -64,7 +64,7 @@ def _outcomes(history: EventHistory, start: FlowStarted, at_ns: int) -> Iterator
     last = {type(event): event for event in history.all_of_flow(start.id) if event.time_ns <= at_ns}
     for event in sorted((last[kind] for kind in _OUTCOMES if kind in last), key=lambda event: event.id):
         fails = isinstance(event, RequestAudited) and event.code >= 400
-        previous = StoryStep(
+        previous = CausalFact(
             event.TYPE,
             "",
             _OUTCOMES[type(event)],

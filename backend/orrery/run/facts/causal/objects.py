@@ -8,9 +8,9 @@ from orrery.controllers.workloads.reasons import ScaledFirst
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import localized
 from orrery.machinery.objects import Object, condition_is_true, dig, find_condition, is_deleting, labels_of
+from orrery.run.facts.causal.log import LONGEST_DETAIL, CausalFact, FactLog
+from orrery.run.facts.causal.writes import ObjectWrite, address_of, owner_address, write_of
 from orrery.run.facts.objects.stored import Stored
-from orrery.run.facts.steps.log import LONGEST_DETAIL, StepLog, StoryStep
-from orrery.run.facts.steps.writes import ObjectWrite, address_of, owner_address, write_of
 from orrery.run.facts.workloads.pods_and_nodes import readiness
 from orrery.run.facts.workloads.status import AUTOMATIC_TAINTS, PRESSURES, taints_of
 from orrery.run.words import settings
@@ -19,12 +19,12 @@ from orrery.run.words.names import DELETED, NODE_CONTROLLER, controller_name, cu
 # What controllers do to other kinds is bookkeeping.
 TOLD = ("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "PersistentVolumeClaim", "PersistentVolume")
 WARNED = {"PersistentVolumeClaim": "persistentvolumeclaims", "Service": "services"}
-SCALED_FIRST = "scaled first"  # the kind of a step
+SCALED_FIRST = "scaled first"  # the kind of a fact
 AUTOSCALER = "horizontal-pod-autoscaler"
 
 
 class ObjectRules:
-    def __init__(self, log: StepLog, cluster: Cluster) -> None:
+    def __init__(self, log: FactLog, cluster: Cluster) -> None:
         self._log = log
         self._cluster = cluster
 
@@ -56,7 +56,7 @@ class ObjectRules:
                 reason=cut(message, 60),
             )
             actor = write_of(self._log, event).actor
-            self._log.add(StoryStep("warned", subject, actor, text, "bad", detail=message), event, last)
+            self._log.add(CausalFact("warned", subject, actor, text, "bad", detail=message), event, last)
 
     def _object(self, event: EtcdApplied, before: Stored | None, after: Stored | None, either: Stored) -> None:
         kind = either.resource.kind
@@ -68,31 +68,31 @@ class ObjectRules:
         if not write.by_person and ((kind not in TOLD and kind != "Node") or changed[0] == "changed"):
             return
         subject = f"host:{either.name}" if kind == "Node" else address_of(either)
-        step = StoryStep(
+        fact = CausalFact(
             f"{changed[0]} {kind}", subject, write.actor, changed[1], name=f"{either.namespace}/{either.name}"
         )
         if write.by_person:
-            step.minor = changed[0] in ("created", "deleted", "changed")
+            fact.minor = changed[0] in ("created", "deleted", "changed")
             if changed[0] == "created":
-                step.text = localized("stored {object} in etcd", "{object}(을/를) etcd에 저장했습니다", object=name)
-            write.add(step)
+                fact.text = localized("stored {object} in etcd", "{object}(을/를) etcd에 저장했습니다", object=name)
+            write.add(fact)
             return
         owner = owner_address(either)
         report = write.reconciled
         if report is not None and report.controller in (AUTOSCALER, "cronjob"):  # these act when a timer says so
             plural = "cronjobs" if report.controller == "cronjob" else "horizontalpodautoscalers"
-            step.sudden, step.detail = True, f"{report.observed}; {report.difference}"
+            fact.sudden, fact.detail = True, f"{report.observed}; {report.difference}"
             write.cause = self._log.last(f"object:object/{plural}/{report.key}") or write.cause
         if isinstance(write.reason, ScaledFirst) and changed[0] in ("grown", "shrunk"):
-            step.kind = SCALED_FIRST
-            step.text = localized(
+            fact.kind = SCALED_FIRST
+            fact.text = localized(
                 "{text} before the rollout, because the replicas changed too",
-                "레플리카 수도 바뀌어서 롤아웃에 앞서 {text}", text=step.text,
+                "레플리카 수도 바뀌어서 롤아웃에 앞서 {text}", text=fact.text,
             )
         if changed[0] == "finished":
-            step.actor = controller_name("job")
-            step.tone = "ok" if condition_is_true(either.document, "Complete") else "bad"
-        write.add(step, write.cause or self._log.last(owner) or self._log.last(subject))
+            fact.actor = controller_name("job")
+            fact.tone = "ok" if condition_is_true(either.document, "Complete") else "bad"
+        write.add(fact, write.cause or self._log.last(owner) or self._log.last(subject))
 
     def _endpoints(self, event: EtcdApplied, before: Stored | None, after: Stored) -> None:
         was, now = _ready_endpoints(before.document) if before else [], _ready_endpoints(after.document)
@@ -107,7 +107,7 @@ class ObjectRules:
         )
         subject = f"object:object/services/{after.namespace}/{service}"
         write = write_of(self._log, event)
-        step = StoryStep(
+        fact = CausalFact(
             "endpoints",
             subject,
             write.actor,
@@ -115,7 +115,7 @@ class ObjectRules:
             "pink" if now else "bad",
             part="fewer" if len(now) < len(was) else "more",
         )
-        write.add(step, write.cause or self._log.last(subject))
+        write.add(fact, write.cause or self._log.last(subject))
 
     def _node(self, event: EtcdApplied, old: Object, after: Stored) -> None:
         makers = list(self._node_changes(old, after.document, after.name))
@@ -123,27 +123,27 @@ class ObjectRules:
             return
         write = write_of(self._log, event)
         for make in makers:
-            step = make(write)
-            is_automatic = step.kind in ("tainted", "untainted") and step.part.startswith(AUTOMATIC_TAINTS)
-            cause = self._log.last(step.subject, "not-ready", "node-ready") if is_automatic else None
-            if step.kind == "node-ready":  # a heartbeat has no cause
-                lost = self._log.last(step.subject, "not-ready")
+            fact = make(write)
+            is_automatic = fact.kind in ("tainted", "untainted") and fact.part.startswith(AUTOMATIC_TAINTS)
+            cause = self._log.last(fact.subject, "not-ready", "node-ready") if is_automatic else None
+            if fact.kind == "node-ready":  # a heartbeat has no cause
+                lost = self._log.last(fact.subject, "not-ready")
                 repairs = [each for each in self._log.of_kind("repair") if lost and each.number > lost.number]
                 cause = repairs[-1] if repairs else write.cause or lost
-            write.add(step, cause, flow=event.flow if step.kind == "not-ready" and step.setting else 0)
+            write.add(fact, cause, flow=event.flow if fact.kind == "not-ready" and fact.setting else 0)
 
-    def _node_changes(self, old: Object, new: Object, name: str) -> Iterator[Callable[[ObjectWrite], StoryStep]]:
-        def step(kind: str, text: str, actor: str = "", **fields: Any) -> Callable[[ObjectWrite], StoryStep]:
-            return lambda write: StoryStep(kind, f"host:{name}", actor or write.actor, text, **fields)
+    def _node_changes(self, old: Object, new: Object, name: str) -> Iterator[Callable[[ObjectWrite], CausalFact]]:
+        def fact(kind: str, text: str, actor: str = "", **fields: Any) -> Callable[[ObjectWrite], CausalFact]:
+            return lambda write: CausalFact(kind, f"host:{name}", actor or write.actor, text, **fields)
 
         ready = readiness(dict(new))
         if ready != readiness(dict(old)):
             if ready == "True":
                 text = localized("reported {node} Ready", "{node}(이/가) Ready라고 보고했습니다", node=name)
-                yield step("node-ready", text, tone="ok")
+                yield fact("node-ready", text, tone="ok")
             elif ready == "False":
                 text = localized("reported {node} NotReady", "{node}(이/가) NotReady라고 보고했습니다", node=name)
-                yield step(
+                yield fact(
                     "not-ready", text, tone="bad", detail=(find_condition(new, "Ready") or {}).get("message", "")
                 )
             else:
@@ -153,22 +153,22 @@ class ObjectRules:
                     node=name,
                 )
                 grace = settings.node_grace(self._cluster.config.node_monitor_grace_period_ns)
-                yield step("not-ready", text, NODE_CONTROLLER, tone="wait", setting=grace)
+                yield fact("not-ready", text, NODE_CONTROLLER, tone="wait", setting=grace)
         for pressure in PRESSURES:
             if condition_is_true(new, pressure) and not condition_is_true(old, pressure):
                 text = localized(
                     "reported {condition} on {node}", "{node}의 {condition} 보고", condition=pressure, node=name
                 )
-                yield step("pressure", text, tone="bad", part=pressure, sudden=True)
+                yield fact("pressure", text, tone="bad", part=pressure, sudden=True)
         if (closed := bool(dig(new, "spec", "unschedulable"))) != bool(dig(old, "spec", "unschedulable")):
             yield (
-                step(
+                fact(
                     "cordoned",
                     localized("marked {node} unschedulable", "{node}(을/를) 스케줄 불가로 표시했습니다", node=name),
                     tone="wait",
                 )
                 if closed
-                else step(
+                else fact(
                     "uncordoned",
                     localized("marked {node} schedulable", "{node}(을/를) 스케줄 가능으로 표시했습니다", node=name),
                     tone="ok",
@@ -185,14 +185,14 @@ class ObjectRules:
                 continue  # not-ready and unreachable replace each other, which is no recovery
             parts = {"node": name, "taint": cut(taint.removeprefix(AUTOMATIC_TAINTS))}
             yield (
-                step(
+                fact(
                     "tainted",
                     localized("tainted {node} with {taint}", "{node}에 {taint} 테인트를 추가했습니다", **parts),
                     part=taint,
                     minor=is_automatic,
                 )
                 if taint in has
-                else step(
+                else fact(
                     "untainted",
                     localized(
                         "removed the taint {taint} from {node}", "{node}에서 {taint} 테인트를 제거했습니다", **parts
@@ -202,7 +202,7 @@ class ObjectRules:
                 )
             )
         if labels_of(old) != labels_of(new):
-            yield step("labelled", localized("changed the labels of {node}", "{node}의 레이블을 바꿨습니다", node=name))
+            yield fact("labelled", localized("changed the labels of {node}", "{node}의 레이블을 바꿨습니다", node=name))
 
 
 def _ready_endpoints(endpoint_slice: Object) -> list[str]:
@@ -229,7 +229,7 @@ def _template_change(name: str, old: Object, new: Object) -> str:
 
 
 def _change(name: str, old: Object | None, new: Object | None) -> tuple[str, str] | None:
-    """What a write did to an object: a kind of step, and its text. None: nothing that a story tells."""
+    """What a write did to an object: a kind of fact, and its text. None: nothing that a story tells."""
     if new is None or (old is not None and is_deleting(new)):
         if old is not None and is_deleting(old):
             return None

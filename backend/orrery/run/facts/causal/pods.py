@@ -1,6 +1,6 @@
 """Rules for a Pod's life: created, scheduled, started, ready, restarted, evicted, gone.
 
-A kubelet works on many Pods at once, so the cause of its step is the previous step of the same Pod, unless the trace
+A kubelet works on many Pods at once, so the cause of its fact is the previous fact of the same Pod, unless the trace
 names a newer fault or action.
 """
 
@@ -26,10 +26,10 @@ from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import ContainerChanged, ImagePulled, ProbeResult
 from orrery.node.kubelet.manifests.static_pods import is_mirror
 from orrery.records.figures import Tone
+from orrery.run.facts.causal.log import LONGEST_DETAIL, ORIGINS, CausalFact, FactLog
+from orrery.run.facts.causal.writes import ObjectWrite, owner_address, write_of
 from orrery.run.facts.objects.stored import Objects, Stored
 from orrery.run.facts.scheduling.eligible_nodes import selected_nodes
-from orrery.run.facts.steps.log import LONGEST_DETAIL, ORIGINS, StepLog, StoryStep
-from orrery.run.facts.steps.writes import ObjectWrite, owner_address, write_of
 from orrery.run.facts.workloads.open_ports import open_ports, running_in
 from orrery.run.facts.workloads.status import PULL_FAILURES, back_offs, container_of, statuses
 from orrery.run.words import settings
@@ -45,7 +45,7 @@ EXEC_COUNTS_NS = 45 * SECOND  # a probe with the default settings needs 30 s to 
 
 
 class PodRules:
-    def __init__(self, log: StepLog, cluster: Cluster, objects: Objects) -> None:
+    def __init__(self, log: FactLog, cluster: Cluster, objects: Objects) -> None:
         self._log = log
         self._cluster = cluster
         self._objects = objects
@@ -58,42 +58,42 @@ class PodRules:
             found if found is not None and uid_of(found.document) == uid and not is_deleting(found.document) else None
         )
 
-    def _follow(self, step: StoryStep, event: TraceEvent, *, request: int = 0, also: str = "") -> None:
-        """Adds the next step of a Pod."""
-        previous, behind = self._log.last(step.subject), self._log.behind(event)
+    def _follow(self, fact: CausalFact, event: TraceEvent, *, request: int = 0, also: str = "") -> None:
+        """Adds the next fact of a Pod."""
+        previous, behind = self._log.last(fact.subject), self._log.behind(event)
         is_newer = (
             behind is not None
-            and behind.subject != step.subject
+            and behind.subject != fact.subject
             and (previous is None or behind.number > previous.number)
         )
         helps = (
-            step.kind in ("scheduled", "started")
+            fact.kind in ("scheduled", "started")
             and previous is not None
             and (previous.tone == "bad" or previous.kind == "nominated")
         )
         enabler = behind if behind and is_newer and (behind.kind in ORIGINS or helps) else None
         if helps and previous is not None:
             enabler = self._supplied(previous) or enabler
-        if step.kind in ("scheduled", "unschedulable"):
+        if fact.kind in ("scheduled", "unschedulable"):
             enabler = enabler or self._log.leaders.get(event.source)
-        if step.tone == "bad" and step.kind in ("exited", "readiness", "liveness"):
-            entered = self._log.last(f"exec:{step.name}")
+        if fact.tone == "bad" and fact.kind in ("exited", "readiness", "liveness"):
+            entered = self._log.last(f"exec:{fact.name}")
             if entered is not None and event.time_ns - entered.time_ns < EXEC_COUNTS_NS:
                 enabler = enabler or entered
-        self._log.add(step, event, previous, enabler=enabler, request=request, also=also)
+        self._log.add(fact, event, previous, enabler=enabler, request=request, also=also)
 
     def answered(self, event: RequestAudited) -> None:
         """What a command changes in a container is not traced, so it is told before a failure that follows soon."""
         action = self._log.at(event.flow) if event.subresource == "exec" and event.code < 400 else None
         if action is not None:
             text = localized("ran the command in {pod}", "{pod}에서 명령을 실행했습니다", pod=pod_name(event.name))
-            step = StoryStep("exec", f"exec:{event.namespace}/{event.name}", KUBELET, text, minor=True)
-            self._log.add(step, event, action)
+            fact = CausalFact("exec", f"exec:{event.namespace}/{event.name}", KUBELET, text, minor=True)
+            self._log.add(fact, event, action)
 
-    def _supplied(self, obstacle: StoryStep) -> StoryStep | None:
+    def _supplied(self, obstacle: CausalFact) -> CausalFact | None:
         """The creation of an object that an obstacle names. Kubelets find it by retrying: the trace has no link."""
-        made = (step for kind in NEEDED for step in reversed(self._log.of_kind(f"created {kind}")))
-        return next((step for step in made if f'"{step.name.partition("/")[2]}"' in obstacle.detail), None)
+        made = (fact for kind in NEEDED for fact in reversed(self._log.of_kind(f"created {kind}")))
+        return next((fact for fact in made if f'"{fact.name.partition("/")[2]}"' in obstacle.detail), None)
 
     # -- the scheduler
 
@@ -120,7 +120,7 @@ class PodRules:
                     "chose {node} for {pod}, the only node that fits",
                     "유일하게 맞는 {node}에 {pod}(을/를) 배정했습니다", **parts,
                 )
-            self._follow(_step("scheduled", pod, SCHEDULER, text, part=event.selected), event)
+            self._follow(_fact("scheduled", pod, SCHEDULER, text, part=event.selected), event)
         elif event.preemption is not None and event.preemption.victims:
             text = localized(
                 "found no room for {pod}, chose Pods to evict from {node}",
@@ -128,7 +128,7 @@ class PodRules:
                 pod=name,
                 node=event.preemption.node,
             )
-            self._follow(_step("nominated", pod, SCHEDULER, text, "wait", detail=event.message), event)
+            self._follow(_fact("nominated", pod, SCHEDULER, text, "wait", detail=event.message), event)
         else:
             detail = event.message.partition(" preemption:")[0][:LONGEST_DETAIL]
             last = self._log.last(f"pod:{event.uid}")
@@ -139,7 +139,7 @@ class PodRules:
                     pod=name,
                     reason=self._reason_of_wanted_nodes(pod, event) or _main_reason(detail),
                 )
-                self._follow(_step("unschedulable", pod, SCHEDULER, text, "bad", detail=detail), event)
+                self._follow(_fact("unschedulable", pod, SCHEDULER, text, "bad", detail=detail), event)
 
     def _reason_of_wanted_nodes(self, pod: Stored, event: SchedulingDecision) -> str:
         """Why the nodes that the Pod has chosen refuse it; "" if it has chosen all, or none."""
@@ -169,11 +169,11 @@ class PodRules:
             if is_only
             else localized("container {name}", "컨테이너 {name}", name=cut(event.container))
         )
-        step = self._started(event, pod, name) if event.state == "running" else self._exited(event, pod, name)
-        step.part = event.container
-        self._follow(step, event, also=owner_address(pod) if event.state == "exited" else "")
+        fact = self._started(event, pod, name) if event.state == "running" else self._exited(event, pod, name)
+        fact.part = event.container
+        self._follow(fact, event, also=owner_address(pod) if event.state == "exited" else "")
 
-    def _started(self, event: ContainerChanged, pod: Stored, name: str) -> StoryStep:
+    def _started(self, event: ContainerChanged, pod: Stored, name: str) -> CausalFact:
         if event.attempt:
             span_ns = back_offs(pod.document).get(event.container)
             text = localized(
@@ -182,15 +182,15 @@ class PodRules:
                 name=name,
                 count=event.attempt,
             )
-            return _step("restarted", pod, KUBELET, text, "wait", setting=settings.back_off(span_ns) if span_ns else "")
+            return _fact("restarted", pod, KUBELET, text, "wait", setting=settings.back_off(span_ns) if span_ns else "")
         previous = self._log.last(f"pod:{event.uid}")
         pulled_ns = self._pulls.get(node_name_of(pod.document), {}).get(event.image, -1)
         if previous is None or pulled_ns < previous.time_ns:
-            return _step(
+            return _fact(
                 "started", pod, KUBELET, localized("started {name}", "{name}(을/를) 시작했습니다", name=name), "ok"
             )
         image = cut(str(container_of(pod.document, event.container).get("image", event.image)))
-        return _step(
+        return _fact(
             "started",
             pod,
             KUBELET,
@@ -203,19 +203,19 @@ class PodRules:
             "ok",
         )
 
-    def _exited(self, event: ContainerChanged, pod: Stored, name: str) -> StoryStep:
+    def _exited(self, event: ContainerChanged, pod: Stored, name: str) -> CausalFact:
         actor, previous = localized("The container", "컨테이너"), self._log.last(f"pod:{event.uid}")
         if event.reason == "OOMKilled":
             limit = dig(container_of(pod.document, event.container), "resources", "limits", "memory")
             text = localized("killed {name}: out of memory", "메모리가 부족해 {name}(을/를) 종료했습니다", name=name)
             kernel = localized("Linux kernel", "리눅스 커널")
-            return _step("exited", pod, kernel, text, "bad", setting=f"limits.memory={limit}" if limit else "")
+            return _fact("exited", pod, kernel, text, "bad", setting=f"limits.memory={limit}" if limit else "")
         if previous is not None and previous.kind in ("liveness", "startup") and previous.part == event.container:
             text = localized(
                 "killed {name} after a failed probe", "프로브가 실패해 {name}(을/를) 종료했습니다", name=name
             )
             grace_s = dig(pod.document, "spec", "terminationGracePeriodSeconds", default=30)
-            return _step("exited", pod, KUBELET, text, "bad", setting=_grace(grace_s, event.time_ns - previous.time_ns))
+            return _fact("exited", pod, KUBELET, text, "bad", setting=_grace(grace_s, event.time_ns - previous.time_ns))
         text = localized(
             "{name} exited with code {code}",
             "{name}(이/가) 종료 코드 {code}(으로/로) 끝났습니다",
@@ -223,7 +223,7 @@ class PodRules:
             code=event.exit_code,
         )
         tone: Tone = "bad" if event.exit_code else "plain"
-        return _step("exited", pod, actor, text, tone, detail=cut(event.error_line, LONGEST_DETAIL))
+        return _fact("exited", pod, actor, text, tone, detail=cut(event.error_line, LONGEST_DETAIL))
 
     def probed(self, event: ProbeResult) -> None:
         pod = self._pod(event.pod, event.uid)
@@ -241,9 +241,9 @@ class PodRules:
         )
         is_expected = probe == "readiness" and (is_deleting(pod.document) or not pod_is_ready(pod.document))
         tone: Tone = "wait" if is_expected else "bad"  # a Pod that starts or stops fails this probe
-        step = _step(probe, pod, KUBELET, text, tone, setting=setting, detail=output[:LONGEST_DETAIL], part=container)
-        step.ports = open_ports(running_in(self._cluster, pod.document, event.time_ns))
-        self._follow(step, event)
+        fact = _fact(probe, pod, KUBELET, text, tone, setting=setting, detail=output[:LONGEST_DETAIL], part=container)
+        fact.ports = open_ports(running_in(self._cluster, pod.document, event.time_ns))
+        self._follow(fact, event)
 
     def reported(self, event: EtcdApplied, report: Object) -> None:
         """A new Event object."""
@@ -265,7 +265,7 @@ class PodRules:
         )
         last = self._log.last(f"pod:{uid_of(pod.document)}")
         if last is None or last.text != text:
-            self._follow(_step("blocked", pod, KUBELET, text, "bad", detail=message[:LONGEST_DETAIL]), event)
+            self._follow(_fact("blocked", pod, KUBELET, text, "bad", detail=message[:LONGEST_DETAIL]), event)
 
     # -- writes
 
@@ -293,21 +293,21 @@ class PodRules:
                 wanted=lacking.wanted,
                 pod=name,
             )
-        step = _step("created", pod, write.actor, text, minor=write.by_person)
+        fact = _fact("created", pod, write.actor, text, minor=write.by_person)
         cause = write.cause or self._log.last(owner)
         if write.controller == "job" and cause is not None and cause.kind == "exited" and cause.tone == "bad":
-            step.tone, step.setting = "wait", settings.BACK_OFF
-        write.add(step, cause)
+            fact.tone, fact.setting = "wait", settings.BACK_OFF
+        write.add(fact, cause)
 
     def _deleted(self, write: ObjectWrite, pod: Stored) -> None:
         name, node = pod_name(pod.name), node_name_of(pod.document)
         reason = (find_condition(pod.document, "DisruptionTarget") or {}).get("reason", "")
-        step = _step("deleted", pod, write.actor, localized("deleted {pod}", "{pod}(을/를) 삭제했습니다", pod=name))
+        fact = _fact("deleted", pod, write.actor, localized("deleted {pod}", "{pod}(을/를) 삭제했습니다", pod=name))
         cause = write.cause or self._log.last(owner_address(pod))
         if isinstance(write.reason, TolerationOver):
             seconds = write.reason.toleration_s
-            step.kind, step.tone, step.setting = "evicted", "wait", settings.toleration(seconds) if seconds else ""
-            step.text = (
+            fact.kind, fact.tone, fact.setting = "evicted", "wait", settings.toleration(seconds) if seconds else ""
+            fact.text = (
                 localized("waited, then evicted {pod}", "기다린 뒤 {pod}(을/를) 축출했습니다", pod=name)
                 if seconds
                 else (
@@ -319,33 +319,33 @@ class PodRules:
             ]
             cause = taints[-1] if taints else cause
         elif reason == "PreemptionByScheduler":
-            step.kind, step.text = "evicted", localized("preempted {pod}", "{pod}(을/를) 선점해 축출했습니다", pod=name)
+            fact.kind, fact.text = "evicted", localized("preempted {pod}", "{pod}(을/를) 선점해 축출했습니다", pod=name)
         elif reason == "EvictionByEvictionAPI":
-            step.kind = "evicted"
-            step.text = localized(
+            fact.kind = "evicted"
+            fact.text = localized(
                 "evicted {pod} from {node}", "{node}에서 {pod}(을/를) 축출했습니다", pod=name, node=node
             )
         elif write.by_person:
-            step.minor = True
+            fact.minor = True
             if is_deleting(pod.document):
-                step.text = localized("marked {pod} Terminating", "{pod}(을/를) Terminating으로 표시했습니다", pod=name)
-        write.add(step, cause, also=owner_address(pod))
+                fact.text = localized("marked {pod} Terminating", "{pod}(을/를) Terminating으로 표시했습니다", pod=name)
+        write.add(fact, cause, also=owner_address(pod))
 
     def _gone(self, write: ObjectWrite, pod: Stored) -> None:
         name = pod_name(pod.name)
-        step = _step(
+        fact = _fact(
             "gone", pod, write.actor, localized("removed {pod}", "{pod}(을/를) 제거했습니다", pod=name), "plain"
         )
-        deleted = self._log.last(step.subject, "deleted", "evicted")
+        deleted = self._log.last(fact.subject, "deleted", "evicted")
         if not write.component.endswith("/kubelet") or deleted is None:
-            write.add(step, write.cause or deleted, also=owner_address(pod))
+            write.add(fact, write.cause or deleted, also=owner_address(pod))
             return
-        step.text = localized("stopped and removed {pod}", "{pod}(을/를) 종료하고 제거했습니다", pod=name)
+        fact.text = localized("stopped and removed {pod}", "{pod}(을/를) 종료하고 제거했습니다", pod=name)
         grace_s = dig(pod.document, "spec", "terminationGracePeriodSeconds", default=30)
-        step.setting = _grace(grace_s, write.event.time_ns - deleted.time_ns)
+        fact.setting = _grace(grace_s, write.event.time_ns - deleted.time_ns)
         back = self._log.last(f"host:{node_name_of(pod.document)}", "node-ready")
         request = write.request.id if write.request is not None else 0
-        self._log.add(step, write.event, deleted, enabler=back, request=request, also=owner_address(pod))
+        self._log.add(fact, write.event, deleted, enabler=back, request=request, also=owner_address(pod))
 
     def _status_changed(self, event: EtcdApplied, old: Object, pod: Stored) -> None:
         new, name = pod.document, pod_name(pod.name)
@@ -354,11 +354,11 @@ class PodRules:
                 "terminated {pod}: {reason}", "{pod}(을/를) 중단했습니다: {reason}", pod=name,
                 reason=new["status"]["reason"],
             )
-            step = _step(
+            fact = _fact(
                 "ended", pod, KUBELET, text, "bad", detail=dig(new, "status", "message", default=""), sudden=True
             )
             write = write_of(self._log, event)
-            self._follow(step, event, request=write.request.id if write.request else 0, also=owner_address(pod))
+            self._follow(fact, event, request=write.request.id if write.request else 0, also=owner_address(pod))
         elif pod_is_ready(new) != pod_is_ready(old):
             self._readiness_changed(write_of(self._log, event), pod)
         for status in statuses(new):
@@ -379,27 +379,27 @@ class PodRules:
             probed = next((each for each in pod.document["spec"]["containers"] if "readinessProbe" in each), None)
             text = localized("reported {pod} Ready", "{pod}(이/가) Ready라고 보고했습니다", pod=name)
             setting = settings.probe(probed, "readiness", passes=True) if probed is not None else ""
-            step = _step("ready", pod, KUBELET, text, "ok", setting=setting, minor=probed is None)
-            previous = self._log.last(step.subject)
+            fact = _fact("ready", pod, KUBELET, text, "ok", setting=setting, minor=probed is None)
+            previous = self._log.last(fact.subject)
             if previous is not None and previous.kind == "lost":
-                step.minor, step.setting = False, ""
+                fact.minor, fact.setting = False, ""
                 back = self._log.last(f"host:{node_name_of(pod.document)}", "node-ready")
-                self._log.add(step, write.event, previous, enabler=back, request=request)
+                self._log.add(fact, write.event, previous, enabler=back, request=request)
             else:
-                self._follow(step, write.event, request=request)
+                self._follow(fact, write.event, request=request)
         elif not write.component.endswith("/kubelet"):
             text = localized("marked {pod} as not ready", "{pod}(을/를) 준비 안 됨으로 표시했습니다", pod=name)
             lost = self._log.last(f"host:{node_name_of(pod.document)}", "not-ready")
-            write.add(_step("lost", pod, NODE_CONTROLLER, text, "wait"), lost)
+            write.add(_fact("lost", pod, NODE_CONTROLLER, text, "wait"), lost)
         elif is_mirror(pod.document):
             text = localized("reported {pod} not ready", "{pod}(이/가) 준비되지 않았다고 보고했습니다", pod=name)
-            self._follow(_step("down", pod, KUBELET, text, "bad", sudden=True), write.event, request=request)
+            self._follow(_fact("down", pod, KUBELET, text, "bad", sudden=True), write.event, request=request)
         elif (previous := self._log.last(f"pod:{uid_of(pod.document)}")) is not None:
             self._log.alias(previous, request)
 
 
-def _step(kind: str, pod: Stored, actor: str, text: str, tone: Tone = "blue", **fields: Any) -> StoryStep:
-    return StoryStep(
+def _fact(kind: str, pod: Stored, actor: str, text: str, tone: Tone = "blue", **fields: Any) -> CausalFact:
+    return CausalFact(
         kind, f"pod:{uid_of(pod.document)}", actor, text, tone, name=f"{pod.namespace}/{pod.name}", **fields
     )
 

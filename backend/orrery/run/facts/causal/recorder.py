@@ -12,22 +12,22 @@ from orrery.kernel import FlowStarted, ProcessStarted, TraceEvent
 from orrery.machinery.resources import EVENTS, LEASES, PODS, PRIORITYCLASSES
 from orrery.node.events import ContainerChanged, ImagePulled, ProbeResult, ProgramFaultChanged
 from orrery.run.events.causes import CauseChains
+from orrery.run.facts.causal.actions import ActionRules
+from orrery.run.facts.causal.components import ComponentRules
+from orrery.run.facts.causal.log import FactLog
+from orrery.run.facts.causal.objects import ObjectRules
+from orrery.run.facts.causal.pods import PodRules
 from orrery.run.facts.handlers import Handlers
 from orrery.run.facts.objects.stored import Objects, Stored
-from orrery.run.facts.steps.actions import ActionRules
-from orrery.run.facts.steps.components import ComponentRules
-from orrery.run.facts.steps.log import StepLog
-from orrery.run.facts.steps.objects import ObjectRules
-from orrery.run.facts.steps.pods import PodRules
 from orrery.scheduler.events import SchedulingDecision
 
 
-class StepRecorder:
-    """Records nothing before `begin`, because steps need the causes of events."""
+class FactRecorder:
+    """Records nothing before `begin`, because facts need the causes of events."""
 
     def __init__(self, cluster: Cluster, objects: Objects) -> None:
         self._kernel = cluster.kernel
-        self.log = log = StepLog()
+        self.log = log = FactLog()
         self._actions = ActionRules(log, cluster.kernel)
         self._components = components = ComponentRules(log, cluster)
         self._objects = ObjectRules(log, cluster)
