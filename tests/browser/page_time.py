@@ -37,6 +37,12 @@ window.requestAnimationFrame = (callback) => {
 window.cancelAnimationFrame = (id) => void due.delete(id);
 }"""
 
+# Presses End whenever a story falls behind the run, as somebody would who does not read along.
+SKIP_READING = """addEventListener('DOMContentLoaded', () => new MutationObserver(() => {
+  if (!window.readsAlong && document.querySelector('[data-behind=true]'))
+    document.body.dispatchEvent(new KeyboardEvent('keydown', {key: 'End', bubbles: true}));
+}).observe(document.body, {subtree: true, attributeFilter: ['data-behind']}))"""
+
 # Playwright's clock does not move the browser's own transitions.
 FINISH_TRANSITIONS = """() => {
   for (const each of document.getAnimations()) if (each.effect.getComputedTiming().endTime < Infinity) each.finish();
@@ -54,6 +60,7 @@ class PageTime:
         self._inputs = 0  # that the run had taken at the end of the last tick
         self._asked: dict[Request, int] = {}  # open requests, each with `_inputs` at its beginning
         page.add_init_script(FEWER_FRAMES)
+        page.add_init_script(SKIP_READING)
         page.on("request", self._on_request)
         for end in ("requestfinished", "requestfailed"):
             page.on(end, lambda request: self._asked.pop(request, None))
@@ -68,6 +75,10 @@ class PageTime:
             reading = self._server.move_clock(held=True)
             self._inputs = reading["inputs"]
             self._server.advance(max(0, START_NS - reading["now_ns"]) / 1e9)
+
+    def read_along(self) -> None:
+        """Lets stories play at their own pace. Call it before the page is loaded."""
+        self._page.add_init_script("window.readsAlong = true")
 
     def release(self) -> None:
         self.is_held = False

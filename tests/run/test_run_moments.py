@@ -127,4 +127,3 @@ def test_a_winner_that_beats_different_nodes_on_different_scores_names_both():
     terminal.wait(8)
     choice = [each for each in moments_of(run) if each.kind == "choice"][-1]
     assert (choice.node, choice.label.en) == ("worker-2", "free resources + spread")
-    assert choice.sentence.en.endswith("NodeResourcesFit and PodTopologySpread together put it ahead.")

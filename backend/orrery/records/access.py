@@ -60,3 +60,5 @@ class PresenterView(Model):
     route: str = Field(max_length=500)     # the part of the page's address after "#": its view and selection
     t_ns: int | None = Field(ge=0)         # an instant of the past; None: the present
     step: str = Field(default="", max_length=80)    # the prepared step that it shows instead of a branch: "KEY/STEP"
+    story: str = Field(default="", max_length=40)   # the story that it is playing behind the present,
+    story_step: int = Field(default=0, ge=0, le=100)    # and the index of the step on its screen

@@ -47,7 +47,7 @@ from orrery.records.scheduling import (
     QueueRecord,
     SchedulerRecord,
 )
-from orrery.records.stories import StoryRecord, WaitRecord
+from orrery.records.stories import FlowProgressRecord, StoryLineRecord, StoryRecord, WaitRecord
 from orrery.records.time import BranchView, Pace, PlaybackSegment, RunInfo
 from orrery.records.workloads import LoadRecord, NodeRecord, ObjectRecord, PodRecord
 
@@ -77,6 +77,8 @@ Record = Annotated[
     | MomentRecord
     | WatchesRecord
     | StoryRecord
+    | FlowProgressRecord
+    | StoryLineRecord
     | WaitRecord
     | SceneRecord
     | TimerRecord

@@ -30,7 +30,7 @@ class MomentRecord(Model):
     from_ns: int
     to_ns: int
     ms: int
-    sentence: DisplayText
+    sentence: DisplayText = ""  # only in recordings of earlier releases
     source: str = ""            # of a message: roles, as in a hop
     target: str = ""
     protocol: ProtocolName = "api"

@@ -1,4 +1,4 @@
-"""Stories: what happened and why, in a few plain lines. And waits that are running."""
+"""Stories of actions and faults, the histories of things, and waits that are running."""
 
 from typing import Literal
 
@@ -30,8 +30,45 @@ class Story(Model):
     lines: tuple[StoryLine, ...]
 
 
+StepTone = Literal["plain", "ok", "wait", "bad"]
+# running: more steps follow. blocked: it waits for something that time alone does not bring. done: it has a result.
+StoryState = Literal["running", "blocked", "done"]
+
+
+class StepView(Model):
+    """One step of a story. It is shown from `from_ns` until the next one begins, and its animation ends at `to_ns`."""
+    title: DisplayText
+    sentence: DisplayText       # what happens, and why
+    background: DisplayText     # the setting or the rule behind it
+    tone: StepTone
+    about: tuple[str, ...]      # the addresses of things: "pod:UID", "host:worker-1"
+    time_ns: int                # when it became known; the messages that lead to it may begin a little earlier
+    from_ns: int
+    to_ns: int | None           # None: it is still going on
+
+
 class StoryRecord(Model):
-    """How far the story of a flow has come."""
+    """What one action or fault has led to so far, in at most eight steps."""
+    type: Literal["narrative"] = "narrative"
+    id: str                     # "narrative/7"
+    flows: tuple[int, ...]
+    title: DisplayText
+    state: StoryState
+    steps: tuple[StepView, ...]
+    explains: tuple[str, ...]   # the ids of the problems and outages that it is about
+
+
+class FlowProgressRecord(Model):
+    """Tells the page that a flow has new causal facts, so that answers about them may have changed."""
+    type: Literal["progress"] = "progress"
+    id: str                     # "progress/7"
+    flow: int
+    facts: int
+    address: str                # of the thing that the latest fact is about
+
+
+class StoryLineRecord(Model):
+    """The latest line of a flow. Only recordings of earlier releases have these."""
     type: Literal["story"] = "story"
     id: str                     # "story/7"
     flow: int

@@ -45,7 +45,7 @@ class ControlRequest(Model):
     """POST /api/control: the clock's buttons."""
 
     action: Literal["play", "pause", "step", "mode", "factor", "focus", "skip"]
-    step: Literal["event", "message", "milestone"] | None = None
+    step: Literal["event", "message", "milestone", "story"] | None = None
     mode: Literal["cinematic", "real-time", "fastest"] | None = None
     factor: float | None = Field(default=None, ge=0.001, le=1000)
     flow: int | None = None

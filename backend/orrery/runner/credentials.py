@@ -10,12 +10,15 @@ from typing import Any
 from orrery.apiserver.verbs.reviews import OWN_TOKEN
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS
 
-KEPT_HEADERS = ("accept", "content-type", "user-agent", "kubectl-command", "authorization", "if-none-match", OWN_TOKEN)
+KEPT_HEADERS = (
+    "accept", "content-type", "user-agent", "kubectl-command", "kubectl-session", "authorization", "if-none-match",
+    OWN_TOKEN,
+)
 IMPERSONATION = "impersonate-"
 
 
 def kept_headers(headers: Iterable[list[str]]) -> dict[str, str]:
-    """The headers that the simulated API server reads. Several values of one are separated by line feeds."""
+    """The headers that the run reads. Several values of one are separated by line feeds."""
     kept: dict[str, str] = {}
     for name, value in headers:
         key = name.lower()

@@ -23,6 +23,8 @@ def begin_with_shop(run: LiveRun) -> None:
     _run_a_second(run)
     _run_while(run, run.projections.pending_work.exists)
     run.pace.focus = None
+    run.projections.stories.forget()
+    run.batches.send_rest()
 
 
 def _awaits_its_cloud(run: LiveRun) -> bool:

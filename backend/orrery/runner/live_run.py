@@ -127,6 +127,7 @@ class LiveRun(Simulation):
         """Lets the run begin with the attempt: pages get nothing of the preparation."""
         self.begun_ns, self.pace.focus = self.kernel.now_ns, None
         self.projections.flows.by_number.clear()
+        self.projections.stories.forget()
         self.store.begin()
 
     def _refuse(self, kind: str, payload: Any) -> None:
@@ -144,7 +145,10 @@ class LiveRun(Simulation):
         elif request.action == "pause":
             pace.pause()
         elif request.action == "step":
-            pace.step(request.step or "message")
+            if request.step == "story":
+                pace.play_step()
+            else:
+                pace.step(request.step or "message")
         elif request.action == "skip":
             pace.skip()
         elif request.action == "mode":
@@ -214,6 +218,7 @@ class LiveRun(Simulation):
         with self.batches.marking_steps() if pace.running else nullcontext():
             pace.watched = (player is not None and player.state == "playing") or self.audience.is_watching
             pace.pages_animate = self.audience.animates
+            pace.pages_tell = player is None and self.exercise.attempt is None
             for segment in pace.advance(wall_s, BUDGET_S) if player is None else player.advance(pace, wall_s, BUDGET_S):
                 self.batches.send(segment)
             self.batches.send_rest()

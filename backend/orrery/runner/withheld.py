@@ -5,7 +5,8 @@ from collections.abc import Callable
 from orrery.records.frames import Record, RecordChange
 from orrery.run.record_store import RecordStore
 
-WITH_REASONS = ("wait", "problem", "outage", "story", "consequence")  # types of records, with which their ids begin
+# Types of records, with which their ids begin.
+WITH_REASONS = ("wait", "problem", "outage", "narrative", "progress", "consequence")
 
 
 class WithheldRecords:

@@ -6,9 +6,9 @@ import { store } from '../state/store.svelte';
 import { t } from '../text/index.svelte';
 import type { ControlRequest, FaultRequest } from '../wire';
 import { definitions } from '../state/definitions.svelte';
-import { isMomentary, repairs, undoOf, usualText, watchText } from './faults/requests';
+import { isMomentary, repairs, undoOf } from './faults/requests';
 import { inThePresent } from './branches';
-import { expectation } from '../state/expectation.svelte';
+import { undoOffer } from '../state/undoOffer.svelte';
 import { toasts } from '../state/toasts.svelte';
 
 type Say = (text: string, bad: boolean) => void;
@@ -33,14 +33,13 @@ export function control(request: ControlRequest): void {
 
 export const fault = (request: FaultRequest): Promise<void> => attempt(inject([request]));
 
-/** Breaks or repairs things, and says what to watch: for several faults, `together`. They are undone in the same run,
- * whatever is on the screen then. */
-export function inject(requests: readonly FaultRequest[], together = ''): Promise<void> {
+/** Breaks or repairs things. They are undone in the same run, whatever is on the screen then. */
+export function inject(requests: readonly FaultRequest[]): Promise<void> {
   const request = requests[0]!;
-  const described = definitions.arrived().then(() => ({ repair: undoOf(request), watch: usualText(request) }));
+  const described = definitions.arrived().then(() => undoOf(request));
   const done = inThePresent(async (run) => {
     await Promise.all(requests.map((each) => run.fault(each)));
-    const { repair, watch } = await described;
+    const repair = await described;
     const back = () => {
       if (last?.back === back) forget();
       for (const each of requests) void attempt(run.fault(undoOf(each)!));
@@ -48,8 +47,8 @@ export function inject(requests: readonly FaultRequest[], together = ''): Promis
     const isUndoable = repair !== null && !isMomentary(request.fault);
     if (isUndoable) canUndo(back, repair);
     else if (last?.repair && repairs(request, last.repair)) forget();
-    if (watch) expectation.set(() => (requests.length > 1 ? together : watchText(request)), isUndoable ? back : undefined);
-    else expectation.clear(); // what was expected before a repair may not hold after it
+    if (isUndoable) undoOffer.set(back);
+    else undoOffer.clear();
   });
   return beforeUndo(done);
 }
@@ -76,7 +75,7 @@ export function canUndo(back: () => void, repair: FaultRequest | null = null): v
 /** Forgets the last action once it is undone: undoing it again would restart a running process. */
 export function forget(): void {
   last = null;
-  expectation.clear();
+  undoOffer.clear();
 }
 
 /** Undoes the last fault, cordon or drain. */

@@ -6,6 +6,7 @@ import { store } from '../state/store.svelte';
 import { clockText } from '../text/format';
 import { localize, t } from '../text/index.svelte';
 import type { BranchView } from '../wire';
+import { holding } from './holding.svelte';
 import { newBranches } from './newBranches.svelte';
 import { currentPlace, isStillAt, type Place } from './place';
 import { toasts } from '../state/toasts.svelte';
@@ -93,9 +94,14 @@ const pause = () => new Promise((resolve) => setTimeout(resolve, LOOK_MS));
 /** The branches that are being created for actions in the past, by the branch and the instant on the screen. */
 const forks = new Map<string, Promise<BranchView>>();
 
-/** Acts in the run on the screen. In the past it first creates a branch and acts there, and the branch plays on. */
+/** Acts in the run on the screen. In the past it first creates a branch and acts there, and the branch plays on. A held story plays on too. */
 export async function inThePresent<T>(act: (run: Api) => Promise<T>): Promise<T> {
   if (store.prepared) return act(api); // its first change continues it live
+  if (holding.isOn && (store.live || holding.isAtPresent)) {
+    const done = act(apiOf(onScreen()));
+    holding.resume();
+    return done;
+  }
   if (store.live) return act(apiOf(onScreen()));
   store.stopPlayback();
   const from = `${onScreen()} ${store.ns}`;

@@ -74,8 +74,10 @@
   const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || player.on || (hasStrip && store.lesson?.question?.phase === 'voting')));
   const hasClock = $derived(hasBars && !route.isExercises && route.view !== 'check' && access.may('pictures') && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
   /** A lesson has its caption instead. */
-  const hasNarrator = $derived(!player.on && !(teaching.playing && teaching.leads) && !route.isExercises && (access.may('why') || access.may('repair')) && (!hasBars || (phone ? route.isCluster && !crowded : hasClock)));
+  const isOnItsOwn = $derived(!player.on && !(teaching.playing && teaching.leads) && !route.isExercises);
+  const hasNarrator = $derived(isOnItsOwn && (access.may('why') || access.may('repair')) && (!hasBars || (phone ? route.isCluster && !crowded : hasClock)));
 
+  $effect(() => void (store.tellsStories = isOnItsOwn && access.may('why') && !guided));
   $effect(() => store.setShowsNoMessages(['terminal', 'objects', 'applications', 'exercise'].includes(route.view) && !side.two));
 
   const opened = $derived(route.view === 'exercise' ? route.part : '');
@@ -150,7 +152,7 @@
 
 {#if !presentation.on}<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>{/if}
 {#if site}<SiteNotice {site} isAwaited={teaching.isWaiting} />{/if}
-<div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls} class:phone class:upright>
+<div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls} class:phone class:upright data-behind={store.isBehind && !access.follows}>
   {#if hasBars}
     <TopBar />
     <ViewBar />

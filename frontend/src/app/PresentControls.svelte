@@ -13,7 +13,8 @@
   import LanguageButton from '../parts/LanguageButton.svelte';
   import PictureSwitch from './PictureSwitch.svelte';
   import { presentation } from '../settings/presentation.svelte';
-  import { playOrPause } from './transport';
+  import Speed from './Speed.svelte';
+  import { isHeld, playOrPause } from './transport';
 
   /** A finger on a button wants that button; on a phone the tools would cover the picture. */
   function press({ pointerType, target }: PointerEvent): void {
@@ -27,7 +28,8 @@
 {#if presentation.hasControls && !teaching.tool}
   <div class="absolute flex wrapping middle gap-8 pad-8 on-bar border rounded" class:aside={menu.open ?? clicks.shown} role="toolbar" aria-label={t('top.present')} data-stays data-keeps-following data-testid="present-controls">
     <PictureSwitch />
-    <button class="button" aria-label={t('key.play')} title={t('key.play')} onclick={playOrPause}><Icon name={store.pace.paused ? 'play' : 'pause'} fill size={1} /></button>
+    <button class="button" aria-label={t('key.play')} title={t('key.play')} onclick={playOrPause}><Icon name={isHeld() ? 'play' : 'pause'} fill size={1} /></button>
+    {#if store.tellsStories}<div data-need="act"><Speed isBrief /></div>{/if}
     <button class="button" data-need="faults" aria-haspopup="menu" aria-label={t('act.clusterMenu')} title={t('act.clusterMenu')} data-testid="cluster-menu" onclick={COMMANDS['cluster-menu'].run}><Icon name="rocket" size={1.1} /></button>
     <button class="button" data-need="faults" aria-pressed={faultPanel.open} aria-label={t('key.faults')} title={t('key.faults')} data-testid="present-faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1.1} /></button>
     <button class="button" data-need="act" aria-pressed={drawer.open} aria-label={t('terminal.toggle')} title={t('terminal.toggle')} onclick={() => (drawer.open = !drawer.open)}><Icon name="terminal" size={1.1} /></button>
@@ -41,7 +43,7 @@
 {/if}
 
 <style>
-  div {
+  [role='toolbar'] {
     z-index: 20;
     top: var(--space-4);
     right: var(--space-4);

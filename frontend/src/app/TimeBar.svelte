@@ -9,7 +9,8 @@
   import { store } from '../state/store.svelte';
   import { clockText } from '../text/format';
   import { termInk, termShade } from '../pictures/stage/strip';
-  import { t } from '../text/index.svelte';
+  import { holding } from '../actions/holding.svelte';
+  import { localize, t } from '../text/index.svelte';
   import type { Mark } from '../wire';
   import { branchName } from '../actions/branches';
   import { markSentence } from '../pictures/narration/sentences';
@@ -25,7 +26,15 @@
 
   const end = $derived(Math.max(store.endNs, store.ns));
   const span = $derived(timeZoom.window);
-  const marks = $derived(placeMarks(store.marks, span, 0));
+  const told = $derived(new Set(store.stories.flatMap(({ flows }) => flows)));
+  /** What belongs to a story is marked by its steps. */
+  const marks = $derived(placeMarks(store.marks.filter(({ flow }) => !told.has(flow)), span, 0));
+  const steps = $derived(
+    store.stories
+      .flatMap((story) => story.steps.map((step, index) => ({ story, step, index, share: shareOf(span, step.from_ns) })))
+      .filter(({ story, index, share }) => share >= 0 && share <= 1 && !(story.id === store.stories.at(-1)?.id && story.id === store.story?.whole.id && store.isBehind && index > store.story.index)),
+  );
+  const STEP_TONES = { plain: 'plain', wait: 'plain', ok: 'good', bad: 'bad' };
   const hasTerms = $derived(route.view === 'raft');
   const head = $derived(Math.min(1, Math.max(0, shareOf(span, store.ns))));
   /** In whole pixels: what moves by less is not drawn again. */
@@ -130,6 +139,12 @@
     </button>
   {/if}
   <div class="marks no-phone relative overflow-hidden">
+    {#each steps as { story, step, index, share } (`${story.id} ${index}`)}
+      <button class="mark {STEP_TONES[step.tone]} grid leading-tight absolute justify-center" style:left={percent(share)} title="{clockText(step.time_ns)}  {localize(step.sentence)}" tabindex="-1" data-testid="timeline-step" onclick={() => holding.show(story, index)}>
+        <i></i>
+        <span class="sr">{localize(step.sentence)}</span>
+      </button>
+    {/each}
     {#each marks as { mark, share } (mark.id)}
       <button
         class="mark {TONE[mark.kind] ?? 'plain'} grid gap-2 leading-tight absolute justify-center"

@@ -4,13 +4,13 @@
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import { type Step, stepBack } from './past';
-  import { goOn, playOrPause, skip } from './transport';
+  import { goOn, isHeld, playOrPause, skip } from './transport';
 
   /** `brief`: only play and pause. */
   const { brief = false }: { brief?: boolean } = $props();
   const STEPS: Step[] = ['message', 'event', 'milestone'];
   let step = $state<Step>('message');
-  const isPaused = $derived(store.live ? store.pace.paused : store.direction !== 1);
+  const isPaused = $derived(isHeld());
   /** A step forward from the present moves the server's clock. */
   const need = $derived(store.live ? 'act' : undefined);
 

@@ -17,7 +17,7 @@ import { stepBack } from './past';
 import { presentation } from '../settings/presentation.svelte';
 import { isInFileEditor, numberOf, pressed } from '../model/pressed';
 import { timeZoom } from './timezoom.svelte';
-import { goOn, playOrPause, skip } from './transport';
+import { goOn, playOrPause, skip, turnPage } from './transport';
 
 export interface Shortcut {
   keys: readonly string[];
@@ -32,8 +32,9 @@ export interface Shortcut {
 
 export const SHORTCUTS: readonly Shortcut[] = [
   { keys: [' '], word: 'key.play', act: playOrPause, notOnButton: true, needsClock: true },
-  { keys: ['ArrowRight', 'PageDown'], word: 'key.next', act: (event) => goOn(event.shiftKey ? 'milestone' : 'message'), needsClock: true },
-  { keys: ['ArrowLeft', 'PageUp'], word: 'key.previous', act: (event) => stepBack(event.shiftKey ? 'milestone' : 'message'), needsClock: true },
+  { keys: ['PageDown', 'PageUp'], word: 'key.step', act: (event) => turnPage(event.key === 'PageDown' ? 1 : -1, event.shiftKey), needsClock: true },
+  { keys: ['ArrowRight'], word: 'key.next', act: (event) => goOn(event.shiftKey ? 'milestone' : 'message'), needsClock: true },
+  { keys: ['ArrowLeft'], word: 'key.previous', act: (event) => stepBack(event.shiftKey ? 'milestone' : 'message'), needsClock: true },
   { keys: ['e'], word: 'key.event', act: (event) => (event.shiftKey ? stepBack('event') : goOn('event')), needsClock: true },
   { keys: ['n'], word: 'key.skip', act: skip, needsClock: true },
   { keys: ['r'], word: 'key.backward', act: () => store.playPast(-1), needsClock: true },
@@ -92,6 +93,12 @@ export function firstKeys(event: KeyboardEvent): void {
 
 function clicker(event: KeyboardEvent): void {
   const by = ({ PageDown: 1, PageUp: -1 } as const)[event.key];
+  const tells = !player.source && store.story !== null && store.tellsStories && (event.target as Element).closest('.xterm') !== null;
+  if (by && tells && !event.shiftKey && !presentation.blank && !document.querySelector('dialog[open]')) {
+    event.preventDefault();
+    event.stopPropagation();
+    return turnPage(by, false);
+  }
   if (!by || !player.source || (teaching.playing && (teaching.leads || store.prepared)) || presentation.blank || event.ctrlKey || event.metaKey || event.altKey) return;
   if (isInFileEditor(event) || document.querySelector('dialog[open]')) return;
   event.preventDefault();

@@ -3,13 +3,13 @@ import { attempt } from '../actions/actions';
 import { teaching } from '../actions/teaching.svelte';
 import { presentation } from '../settings/presentation.svelte';
 import { faultPanel } from '../state/panel.svelte';
-import { expectation } from '../state/expectation.svelte';
+import { undoOffer } from '../state/undoOffer.svelte';
 import { sixteenMessages } from '../views/sequence/sixteenMessagesState.svelte';
 
 /** A lesson goes on if the exercise is its step, or if a class follows it. */
 export function leaveLessonFor(exercise: string): void {
   faultPanel.open = false;
-  expectation.clear();
+  undoOffer.clear();
   if (sixteenMessages.on) sixteenMessages.close();
   const { playing, own, leads } = teaching;
   if (!playing || !leads || playing.exercise === exercise) return;

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 128a11e0a562b444510d87e7441e966e4e79738b9a8f4ccacd8e99167abed15e
+// schema sha256 110d6f2c86098bc7d5aba4cd31d4c53b273e2d00f57948dfdc164be5e1e0b8ec
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -601,6 +601,8 @@ export interface RecordChange {
         | MomentRecord
         | WatchesRecord
         | StoryRecord
+        | FlowProgressRecord
+        | StoryLineRecord
         | WaitRecord
         | SceneRecord
         | TimerRecord
@@ -1382,12 +1384,56 @@ export interface WatchesRecord {
   type: "watches";
 }
 /**
- * How far the story of a flow has come.
+ * What one action or fault has led to so far, in at most eight steps.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "StoryRecord".
  */
 export interface StoryRecord {
+  explains: string[];
+  flows: number[];
+  id: string;
+  state: "running" | "blocked" | "done";
+  steps: StepView[];
+  title: Words | string;
+  type: "narrative";
+}
+/**
+ * One step of a story. It is shown from `from_ns` until the next one begins, and its animation ends at `to_ns`.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "StepView".
+ */
+export interface StepView {
+  about: string[];
+  background: Words | string;
+  from_ns: number;
+  sentence: Words | string;
+  time_ns: number;
+  title: Words | string;
+  to_ns: number | null;
+  tone: "plain" | "ok" | "wait" | "bad";
+}
+/**
+ * Tells the page that a flow has new causal facts, so that answers about them may have changed.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "FlowProgressRecord".
+ */
+export interface FlowProgressRecord {
+  address: string;
+  facts: number;
+  flow: number;
+  id: string;
+  type: "progress";
+}
+/**
+ * The latest line of a flow. Only recordings of earlier releases have these.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "StoryLineRecord".
+ */
+export interface StoryLineRecord {
   flow: number;
   id: string;
   latest: StoryLine;
@@ -3276,7 +3322,7 @@ export interface ControlRequest {
   factor?: number | null;
   flow?: number | null;
   mode?: ("cinematic" | "real-time" | "fastest") | null;
-  step?: ("event" | "message" | "milestone") | null;
+  step?: ("event" | "message" | "milestone" | "story") | null;
 }
 /**
  * POST /api/lesson/copy: a paused branch at the end of a prepared step, or at `t_ns` within it. Each `holder` has
@@ -4694,6 +4740,8 @@ export interface RecordSnapshot {
     | MomentRecord
     | WatchesRecord
     | StoryRecord
+    | FlowProgressRecord
+    | StoryLineRecord
     | WaitRecord
     | SceneRecord
     | TimerRecord
@@ -4744,6 +4792,8 @@ export interface PresenterView {
   branch: string;
   route: string;
   step: string;
+  story: string;
+  story_step: number;
   t_ns: number | null;
   type: "presenter";
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A flow as its story; one click shows all its messages instead. */
+  /** A flow as its story, or as its causal facts if it has none; one click shows all its messages instead. */
   import { flowTitle } from '../parts/flows';
   import { access } from '../state/access.svelte';
   import { control } from '../actions/actions';
@@ -11,13 +11,15 @@
   import FlowMessages from './FlowMessages.svelte';
   import { Loader } from './loader.svelte';
   import StoryLines from './StoryLines.svelte';
+  import StoryPart from './StoryPart.svelte';
   import { Throttled } from './throttled.svelte';
 
   /** `size`: how many messages fit. */
   const { flow, size }: { flow: number; size?: number } = $props();
   const loader = new Loader<Story>();
   const record = $derived(store.table('flow').get(`flow/${flow}`));
-  const steps = $derived(store.table('story').get(`story/${flow}`)?.steps ?? 0);
+  const steps = $derived(store.table('progress').get(`progress/${flow}`)?.facts ?? store.table('story').get(`story/${flow}`)?.steps ?? 0);
+  const story = $derived(store.stories.find(({ flows }) => flows.includes(flow)));
   // The story of a request that changes nothing has no steps of its own: it grows with the messages.
   const version = new Throttled(() => `${store.run?.id} ${steps} ${steps > 1 ? '' : record?.last_ns}`);
   let chosen = $state<boolean | null>(null);
@@ -26,7 +28,7 @@
   let asked = 0;
 
   $effect(() => {
-    if (!access.may('why')) return;
+    if (!access.may('why') || story) return;
     const isSame = asked === flow;
     asked = flow;
     void loader.ask(`${flow} ${version.value}`, () => api.story(flow, Math.ceil(store.playback.displayNs)), isSame);
@@ -41,6 +43,7 @@
   </p>
   {#if messages}<FlowMessages {flow} {size} />
   {:else if !access.may('why')}<AidOffer aid="why" />
+  {:else if story}<StoryPart {story} />
   {:else if loader.value}<StoryLines lines={loader.value.lines} />
   {:else}<p class="muted">{loader.failed || t('inspect.loading')}</p>{/if}
 </section>

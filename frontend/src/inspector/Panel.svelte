@@ -3,7 +3,7 @@
   import { route } from '../state/route.svelte';
   import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
-  import { t } from '../text/index.svelte';
+  import { localize, t } from '../text/index.svelte';
   import BurstPart from './BurstPart.svelte';
   import ComponentPart from './ComponentPart.svelte';
   import DecisionPart from './DecisionPart.svelte';
@@ -14,7 +14,9 @@
   import LinkPart from './LinkPart.svelte';
   import ObjectPart from './ObjectPart.svelte';
   import ProblemsPart from './ProblemsPart.svelte';
-  import RecentPart from './RecentPart.svelte';
+  import HistoryPart from './HistoryPart.svelte';
+  import StepPart from './StepPart.svelte';
+  import StoryPart from './StoryPart.svelte';
   import PodPart from './PodPart.svelte';
   import Outages from '../pictures/stage/Outages.svelte';
   import { stepsThatFit } from './steps';
@@ -29,6 +31,7 @@
   const focus = $derived(follower.value);
   /** The flow in focus has been quiet for a while, so it is no longer "happening now". */
   const over = $derived.by(() => {
+    if (store.story) return store.story.isEnding;
     const flow = store.table('flow').get(`flow/${focus}`);
     return flow !== undefined && store.second > flow.last_ns / 1e9 + OVER_S;
   });
@@ -41,16 +44,18 @@
 
 <div class="panel scroll column h-full gap-16 page" bind:clientHeight={height} data-testid="inspector" data-kind={choice?.kind ?? ''}>
   <div class="head aligned between">
-    <h2 class="muted weight-600 text-16">{t(choice ? 'inspect.title' : over ? 'inspect.last' : 'inspect.now')}</h2>
+    <h2 class="muted weight-600 text-16">{t(choice?.kind === 'history' ? 'story.all' : choice?.kind === 'step' ? 'story.stepMessages' : choice ? 'inspect.title' : over ? 'inspect.last' : 'inspect.now')}</h2>
     {#if choice}
       <IconButton icon="cross" label={t('inspect.close')} data-testid="inspector-close" onclick={() => route.choose(null)} />
     {/if}
   </div>
   {#if !choice}
     <Outages why />
-    {#if focus === null}
+    {#if store.story && !store.pace.every_message}
+      <div class="latest flex scroll"><section><h3 data-testid="inspector-title">{localize(store.story.whole.title)}</h3><StoryPart story={store.story.whole} /></section></div>
+      {#if lastDecision}<DecisionPart record={lastDecision} />{/if}
+    {:else if focus === null}
       <p class="muted hint leading-wide">{t('inspect.nothing')}</p>
-      <RecentPart />
     {:else}
       <div class="latest flex scroll"><FlowPart flow={focus} size={stepsThatFit(height / settings.rem, lastDecision !== undefined)} /></div>
       {#if lastDecision}<DecisionPart record={lastDecision} />{/if}
@@ -66,6 +71,8 @@
   {:else if choice.kind === 'link'}<LinkPart id={choice.id} />
   {:else if choice.kind === 'object'}<ObjectPart id={choice.id} />
   {:else if choice.kind === 'downtime'}<DowntimePart id={choice.id} />
+  {:else if choice.kind === 'step'}<StepPart />
+  {:else if choice.kind === 'history'}<HistoryPart />
   {:else if choice.kind === 'problems'}<ProblemsPart />
   {:else if choice.kind === 'decision'}
     {@const record = store.table('decision').get(choice.id)}

@@ -47,7 +47,7 @@
   /** A deadline is a time on the run's clock, which is hidden while presenting. */
   const namesTime = $derived(/\d\d:\d\d:\d\d/.test(story?.answer?.en ?? ''));
   const period = $derived(store.live && loader.value?.tone === 'ok' ? SETTLED_FOR_S : 1);
-  const steps = $derived([...store.table('story').values()].reduce((sum, each) => sum + each.steps, 0));
+  const steps = $derived([...store.table('progress').values()].reduce((sum, each) => sum + each.facts, store.table('story').size));
   const version = new Throttled(() => `${store.run?.id} ${store.run?.branch} ${steps} ${JSON.stringify(changing)} ${Math.floor(store.second / period)}`);
   let asked = '';
   let height = $state(0);

@@ -6,7 +6,7 @@
  * In the past the clock is paused, or plays the recording forward or backward.
  */
 import type { PlaybackSegment } from '../wire';
-import { Delay } from './moments';
+import { StoryPlayer } from './storyPlayer';
 
 const TARGET_MS = 40;
 const LATE_MS = 1500;
@@ -24,18 +24,20 @@ export class Playback {
   direction: -1 | 0 | 1 = 0;
   /** The instant of the recording `wallMs` later, or earlier if negative. */
   walk: (ns: number, wallMs: number) => number = (ns) => ns;
+  /** Whether no further step of a story waits to be shown. */
+  isStoryOver: () => boolean = () => true;
   /** The server's clock is paused: the remaining segments are played at normal speed. */
   paused = false;
   /** Does not catch up with the server, because the user follows the run message by message. */
   patient = false;
   /** Playback is paused on this screen; new segments are kept for later. */
   held = false;
-  /** Keeps the live view behind the present while an animation plays. */
-  readonly delay = new Delay();
+  /** Keeps the live view behind the present while a story plays. */
+  readonly player = new StoryPlayer();
 
   /** The instant on the screen. */
   get displayNs(): number {
-    return this.scrubbedNs ?? this.delay.ns ?? this.liveNs;
+    return this.scrubbedNs ?? this.player.ns ?? this.liveNs;
   }
 
   /** The instant of the live view, even while the past is shown. */
@@ -57,7 +59,7 @@ export class Playback {
     this.spentMs = 0;
     this.queuedMs = 0;
     this.liveNs = nowNs;
-    this.delay.reset(nowNs + 1);
+    this.player.reset();
     this.scrubbedNs = null;
     this.direction = 0;
   }
@@ -76,6 +78,7 @@ export class Playback {
   /** Shows a past instant, paused. */
   scrubTo(t: number): void {
     this.scrubbedNs = Math.max(0, Math.round(t));
+    this.player.stop();
     this.direction = 0;
   }
 
@@ -87,7 +90,7 @@ export class Playback {
   }
 
   backToLive(): void {
-    this.delay.catchUp(this.liveNs);
+    this.player.stop();
     this.scrubbedNs = null;
     this.direction = 0;
   }
@@ -120,7 +123,7 @@ export class Playback {
     const before = this.scrubbedNs;
     this.scrubbedNs = Math.max(0, this.walk(before, wallMs * this.direction));
     if (this.direction > 0 && this.scrubbedNs >= this.untilNs) this.scrubTo(this.untilNs);
-    else if (this.direction > 0 && this.scrubbedNs >= this.liveNs) this.backToLive();
+    else if (this.direction > 0 && this.scrubbedNs >= this.liveNs && this.player.goal === null && this.isStoryOver()) this.backToLive();
   }
 
   private speed(): number {

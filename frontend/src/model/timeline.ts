@@ -5,7 +5,7 @@
  * forward or back and find the records that differ, so that playing and scrubbing use the same code. Memory is bounded:
  * the oldest versions are deleted, and `horizonNs` is the instant from which the recording is complete.
  */
-import type { AnyRecord, Batch, RecordChange, Mark, MomentRecord, RecordSnapshot } from '../wire';
+import type { AnyRecord, Batch, RecordChange, Mark, MomentRecord, RecordSnapshot, StoryRecord } from '../wire';
 import { KEPT, MessageLog } from './messages';
 import { PaceLog } from './pacelog';
 
@@ -33,6 +33,10 @@ export class Timeline {
   marks: Mark[] = [];
   /** The latest ones, in order. */
   moments: MomentRecord[] = [];
+  /** The latest version of each story, by id. */
+  readonly stories = new Map<string, StoryRecord>();
+  /** Grows when one of them changes. */
+  storyChanges = 0;
   /** The recording is complete from this instant on. */
   horizonNs = 0;
   /** The latest known instant. */
@@ -133,6 +137,8 @@ export class Timeline {
     this.paces.clear();
     this.focus = { times: [], flows: [] };
     [this.marks, this.moments] = [[], []];
+    this.stories.clear();
+    this.storyChanges += 1;
     this.markIds.clear();
     this.versions.clear();
     this.journalStart += this.journal.length;
@@ -159,6 +165,8 @@ export class Timeline {
     versions.times.push(t);
     versions.values.push(record);
     this.journal.push({ t, id });
+    if (record?.type === 'narrative') this.stories.set(id, record);
+    if (record ? record.type === 'narrative' : this.stories.delete(id)) this.storyChanges += 1;
     if (record?.type === 'moment' && record.from_ns > (this.moments.at(-1)?.from_ns ?? -1)) this.moments = [...this.moments.slice(1 - MOMENTS_KEPT), record];
   }
 

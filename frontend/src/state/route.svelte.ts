@@ -21,6 +21,8 @@ export type Choice =
   | { kind: 'decision'; id: string }
   | { kind: 'downtime'; id: string }
   | { kind: 'problems'; id: string }
+  /** The details of the story's step that is on the screen, and the list of all stories. */
+  | { kind: 'step' | 'history'; id: string }
   | { kind: 'object'; id: string };
 
 /** The card whose details are open on the stage. */
@@ -48,7 +50,7 @@ export interface Address {
 export const PLAY_ADDRESS = /^#\/(present|teach|study)\/([^/?]+)(?:\/(\d+))?(?:\/(\d+))?/;
 
 const NUMBERED = ['message', 'event', 'flow'];
-const NAMED = ['burst', 'component', 'host', 'link', 'pod', 'decision', 'downtime', 'problems', 'object'];
+const NAMED = ['burst', 'component', 'host', 'link', 'pod', 'decision', 'downtime', 'problems', 'step', 'history', 'object'];
 
 /** Parses an address such as `#/raft?pod=…`; an empty or unknown one leads to the Overview, or with an open card to the machines. */
 export function parseAddress(hash: string): Address {

@@ -8,17 +8,22 @@
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import { type Band, bandsOf, type FirstLeader, firstLeaderOf } from '../model/bands';
-import { beginningOf, momentAt, walkMoments } from '../model/moments';
+import { momentAt, walkMoments } from '../model/moments';
 import { Playback } from '../model/playback';
 import { Recording, ShownMessages } from '../model/recording';
 import { type ConnectionState, FrameSocket } from '../model/socket';
+import { beginOf, momentsOf, readingTimeMs, storyAt } from '../model/stories';
+import type { Screen } from '../model/storyPlayer';
 import { Table as Records } from '../model/table';
 import { type Cursor, Timeline } from '../model/timeline';
 import { api } from './api';
 import { currentBranch, PREPARED } from './currentBranch.svelte';
 import { CALM_MS } from './frames';
 import { type RunChange, runChange } from './runChange';
-import type { AnyRecord, Batch, BranchView, Mark, MomentRecord, Pace, PlayingLesson, PresenterView, RecordOf, RecordType, RunInfo, ServerFrame, RecordSnapshot } from '../wire';
+import { type ShownStory, shownStory } from './shownStory';
+import { settings } from '../settings/settings.svelte';
+import { localize } from '../text/index.svelte';
+import type { AnyRecord, Batch, BranchView, Mark, MomentRecord, Pace, PlayingLesson, PresenterView, RecordOf, RecordType, RunInfo, ServerFrame, RecordSnapshot, StoryRecord } from '../wire';
 import { backend } from '../backends/current';
 
 export type Table<T extends RecordType> = ReadonlyMap<string, RecordOf<T>>;
@@ -56,6 +61,7 @@ const TYPES: RecordType[] = [
   'hop',
   'moment',
   'story',
+  'progress',
   'wait',
   'scene',
   'timer',
@@ -121,21 +127,23 @@ export class Store {
   rate = $state(0);
   /** The moment that is being played. */
   moment = $state.raw<MomentRecord | null>(null);
-  /** The live view plays an animation of what has already happened. */
+  /** The step of a story at the instant on the screen. */
+  story = $state.raw<ShownStory | null>(null);
+  /** The run's stories up to the present, oldest first. */
+  stories = $state.raw<readonly StoryRecord[]>([]);
+  /** The live view plays a story that has already happened. */
   isBehind = $state(false);
-  /** While it does, the records after its last known moment, so that a picture can be laid out for them. */
+  /** While a story is played or held, the records at its last known step, so that a picture can be laid out for them. */
   endTables = $state.raw<readonly Tables[]>([]);
-  /** The user has paused on this page, so an animation pauses too. */
-  isPausedHere = false;
+  /** The page shows the narrating line, and no lesson or exercise. */
+  tellsStories = $state(false);
   /** The picture on the screen can play moments. */
   private playsMoments = $state(false);
   private showsNoMessages = false;
-  private readonly animates = $derived(this.playsMoments && !this.prepared && this.pace.mode === 'cinematic' && !this.pace.every_message);
-  /** The beginning of the latest animation, if it can be shown again. */
-  readonly replayable = $derived.by(() => {
-    const first = this.animates && this.live ? beginningOf([...this.table('moment').values()]) : null;
-    return first && first.from_ns > this.horizonNs ? first : null;
-  });
+  readonly isCinematic = $derived(!this.prepared && this.pace.mode === 'cinematic' && !this.pace.every_message);
+  private readonly animates = $derived(this.playsMoments && this.isCinematic);
+  /** No story is being played or held. */
+  readonly isAtRest = $derived(this.live && !this.isBehind && this.story?.isEnding !== false);
   private readonly tables = new SvelteMap<RecordType, Records<AnyRecord>>(TYPES.map((type) => [type, new Records()]));
   private present: Pace = NO_PACE;
   private cursor: Cursor = this.recording.live.cursor();
@@ -148,6 +156,8 @@ export class Store {
   private firstLeader: FirstLeader | null = null;
   private stale = true;
   private marksSeen = -1;
+  private storiesSeen = -1;
+  private onArrival: () => void = () => undefined;
   private slowTick = 0;
   private measured = 0;
   private retryMs = 0;
@@ -158,6 +168,7 @@ export class Store {
 
   constructor() {
     this.playback.walk = (ns, wallMs) => this.walk(ns, wallMs);
+    this.playback.isStoryOver = () => !this.story || this.story.index === this.story.whole.steps.length - 1;
   }
 
   /** The part of the recording that contains the instant on the screen. */
@@ -234,17 +245,34 @@ export class Store {
     untrack(this.tellSeen);
   }
 
-  /** What happened before the page was loaded is played as the past. */
-  showAgain(): void {
-    const first = this.replayable;
-    if (!first) return;
-    this.isPausedHere = false;
-    if (first.from_ns > this.recording.live.horizonNs) this.playback.delay.replay(first);
-    else {
-      this.scrubTo(first.from_ns);
-      this.playPast(1);
+  /** Plays a story behind the live run, from its beginning or from an instant. At other paces, it is played as the past. */
+  playStory(story: StoryRecord, ns = beginOf(story) + 1): void {
+    if (this.isCinematic && backend.isLive) {
+      this.playback.backToLive();
+      this.playback.player.play(story, ns);
+    } else {
+      this.holdAt(story, ns);
+      this.playback.play(1);
     }
+    this.followPlayback();
     this.jumped();
+  }
+
+  /** Shows an instant of a story, even if a newer one had begun by then. */
+  holdAt(story: StoryRecord, ns: number): void {
+    this.playback.scrubTo(Math.max(ns, this.horizonNs));
+    this.playback.player.enter(story, this.playback.displayNs);
+    this.retryMs = 0;
+    this.followPlayback();
+    this.jumped();
+    this.frame(0);
+  }
+
+  /** Plays up to the end of a step, which need not be recorded yet, and holds there. */
+  playStep(story: StoryRecord, goal: number, onArrival: () => void): void {
+    if (this.playback.player.goal === null) this.holdAt(story, this.playback.displayNs);
+    [this.playback.player.goal, this.onArrival] = [goal, onArrival];
+    this.playPast(1);
   }
 
   disconnect(): void {
@@ -286,7 +314,7 @@ export class Store {
     [this.prepared, this.horizonNs, this.change, this.lost] = [name, fromNs, null, false];
     this.stepTables = instantsOf(batches, fromNs).map((ns) => tablesAt(timeline, ns));
     [this.run, this.present, this.cursor] = [{ ...snapshot.run, id: name, branch: PREPARED }, snapshot.pace, timeline.cursor()];
-    [this.firstLeader, this.marksSeen] = [firstLeaderOf(snapshot.records, snapshot.marks, snapshot.now_ns), NaN];
+    [this.firstLeader, this.marksSeen, this.storiesSeen] = [firstLeaderOf(snapshot.records, snapshot.marks, snapshot.now_ns), NaN, NaN];
   }
 
   /** The prepared step goes on at another instant, at once. */
@@ -314,13 +342,14 @@ export class Store {
 
   /** Plays the recording from the instant on the screen. */
   playPast(direction: -1 | 1, untilNs?: number): void {
+    if (direction < 0) this.playback.player.stop();
     this.playback.play(direction, untilNs);
     this.followPlayback();
   }
 
   /** Pauses in the past. */
   stopPlayback(): void {
-    this.playback.direction = 0;
+    [this.playback.direction, this.playback.player.goal] = [0, null];
     this.followPlayback();
   }
 
@@ -336,13 +365,14 @@ export class Store {
     if (this.clock) this.standAt(this.clock(wallMs));
     this.playback.paused = this.pace.paused;
     this.playback.advance(wallMs);
-    const ns = this.delayed(wallMs);
+    const ns = this.playStories(wallMs);
     if (wallMs > 0) this.measure((this.playback.presentNs - before) / 1e6 / wallMs);
     this.retryMs -= wallMs;
     this.followPlayback();
     this.show(ns);
-    this.moment = this.isBehind || this.prepared || (this.animates && !this.live) ? momentAt(this.timeline.moments, ns) : null;
-    const playsMoment = this.ns !== ns && (this.isBehind || this.moment !== null);
+    this.showStory(ns);
+    this.moment = this.prepared || (this.animates && (this.isBehind || !this.live)) ? momentAt(this.playedMoments(), ns) : null;
+    const playsMoment = this.ns !== ns && this.moment !== null;
     if (this.ns !== ns) this.ns = ns;
     const second = Math.floor(ns / 1e9);
     if (this.second !== second) this.second = second;
@@ -357,16 +387,52 @@ export class Store {
     return waitMs;
   }
 
-  /** The instant to show, after the time that moments take. */
-  private delayed(wallMs: number): number {
-    const { delay, presentNs, live } = this.playback;
-    const { moments, paces } = this.recording.live;
-    const isPaused = this.isPausedHere && this.pace.paused;
-    delay.advance(this.animates && live ? moments : [], presentNs, isPaused ? 0 : wallMs * this.pace.factor, (ns, ms) => paces.walk(ns, ms));
-    this.isBehind = delay.ns !== null;
-    const endNs = this.isBehind ? moments.at(-1)!.to_ns : null;
-    if (endNs !== this.endTablesNs) [this.endTablesNs, this.endTables] = [endNs, endNs === null ? [] : [tablesAt(this.recording.live, endNs)]];
+  /** The instant to show, after the time that the steps of a story take. */
+  private playStories(wallMs: number): number {
+    const { player, presentNs, live } = this.playback;
+    const { stories } = this.recording.live;
+    const latest = storyAt(stories.values(), presentNs);
+    if (live && this.isCinematic && this.tellsStories) player.advance(stories, latest, presentNs, wallMs * this.pace.factor, this.screen());
+    else player.pass(latest, presentNs);
+    if (live && player.ns === null && !(this.isCinematic && this.tellsStories)) player.stop();
+    this.isBehind = player.ns !== null;
+    const held = live ? undefined : this.storyOnScreen(this.playback.displayNs);
+    if (held && player.hasArrived(held, this.playback.displayNs)) {
+      [player.goal, this.playback.direction] = [null, 0];
+      this.onArrival();
+    }
     return this.playback.displayNs;
+  }
+
+  private screen(): Screen {
+    return {
+      moments: this.animates ? this.timeline.moments : [],
+      recorded: (ns, wallMs) => this.walkRecording(ns, wallMs),
+      readingMs: ({ sentence }) => readingTimeMs(localize(sentence), settings.language),
+    };
+  }
+
+  /** The latest version of the story that is played, or else of the one at an instant. A chapter of an earlier release has none. */
+  private storyOnScreen(ns: number): StoryRecord | undefined {
+    const { live, shown } = this.recording;
+    const { story, goal } = this.playback.player;
+    const isChosen = this.playback.live || this.playback.direction === 0 || goal !== null;
+    const found = (isChosen ? (live.stories.get(story) ?? shown.stories.get(story)) : undefined) ?? storyAt(shown.stories.values(), ns);
+    return found && (live.stories.get(found.id) ?? found);
+  }
+
+  private showStory(ns: number): void {
+    const { live } = this.recording;
+    const whole = this.prepared ? undefined : this.storyOnScreen(ns);
+    this.story = whole ? shownStory(whole, this.timeline, ns, this.story) : null;
+    if (this.storiesSeen !== live.storyChanges) [this.storiesSeen, this.stories] = [live.storyChanges, [...live.stories.values()].sort((a, b) => beginOf(a) - beginOf(b))];
+    const last = this.playback.player.story && (this.isBehind || !this.live) ? whole?.steps.at(-1) : undefined;
+    const endNs = last && last.time_ns > live.horizonNs ? last.time_ns : null;
+    if (endNs !== this.endTablesNs) [this.endTablesNs, this.endTables] = [endNs, endNs === null ? [] : [tablesAt(live, endNs)]];
+  }
+
+  private playedMoments(): readonly MomentRecord[] {
+    return this.story ? momentsOf(this.story.whole, this.timeline.moments) : this.timeline.moments;
   }
 
   private standAt({ ns, paused }: ReturnType<PreparedClock>): void {
@@ -399,7 +465,7 @@ export class Store {
     }
     if (!same || hasEarlierMarks) this.firstLeader = firstLeaderOf(snapshot.records, snapshot.marks, snapshot.now_ns);
     if (!same) this.cursor = this.recording.live.cursor();
-    this.marksSeen = NaN;
+    this.marksSeen = this.storiesSeen = NaN;
     this.jumped();
     if (!same && pastNs < snapshot.now_ns) this.scrubTo(pastNs);
   }
@@ -462,17 +528,25 @@ export class Store {
     }
   }
 
+  /** The instant of the past that is `wallMs` later, or earlier if that is negative. */
   private walk(ns: number, wallMs: number): number {
+    const { player } = this.playback;
+    const story = wallMs > 0 && (player.goal !== null || (this.isCinematic && this.tellsStories)) ? this.storyOnScreen(ns) : undefined;
+    if (story) return player.walk(story, ns, wallMs * (this.isCinematic ? this.pace.factor : 1), this.screen());
+    const { timeline } = this;
+    const moments = this.animates && wallMs > 0 ? timeline.moments.filter(({ pod, flow, from_ns }) => pod || flow === timeline.focusAt(from_ns)) : [];
+    return walkMoments(moments, ns, wallMs, (at, ms) => this.walkRecording(at, ms));
+  }
+
+  private walkRecording(ns: number, wallMs: number): number {
     const backward = wallMs < 0;
     const segment = this.recording.find(ns, backward);
     if (!segment) return ns; // not loaded yet
     const { mode, factor } = this.pace;
     const rate = mode === 'fastest' ? FAST_FORWARD : factor;
-    const { timeline } = segment;
-    const moments = this.animates && !backward ? timeline.moments.filter(({ pod, flow, from_ns }) => pod || flow === timeline.focusAt(from_ns)) : [];
-    const next = mode === 'cinematic' ? walkMoments(moments, ns, wallMs, (at, ms) => timeline.paces.walk(at, ms)) : ns + wallMs * 1e6 * rate;
+    const next = mode === 'cinematic' ? segment.timeline.paces.walk(ns, wallMs) : ns + wallMs * 1e6 * rate;
     if (backward) return Math.max(next === ns ? segment.fromNs : next, segment.fromNs, this.horizonNs);
-    return Math.min(next === ns ? segment.toNs : next, segment.toNs);
+    return Math.max(ns, Math.min(next === ns && wallMs > 0 ? segment.toNs : next, segment.toNs));
   }
 
   private fetch(ns: number, backward: boolean): void {

@@ -10,7 +10,7 @@ import { StepPlayback } from '../player/stepPlayback.svelte';
 import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
 import { parseAddress, route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
-import { expectation } from '../state/expectation.svelte';
+import { undoOffer } from '../state/undoOffer.svelte';
 import { t } from '../text/index.svelte';
 import { drawer } from '../state/drawer.svelte';
 import type { PlayingLesson, PreparedStep, Words } from '../wire';
@@ -139,7 +139,7 @@ class LessonSource implements Source {
     const hasJoined = this.position?.playing.shown.move === shown.move || (!this.position && waits);
     if (route.view === 'exercise') route.go(route.cluster);
     if (projector.shown) projector.tell('');
-    if (this.position?.playing.is_live) expectation.clear(); // its Undo was for the live cluster
+    if (this.position?.playing.is_live) undoOffer.clear(); // its Undo was for the live cluster
     const before = this.position?.playing;
     if (!before || !this.isHere || !this.position?.playback || stepOf(before) !== stepOf(position.playing))
       this.switched = playback && clusterSwitch(before, position.playing, playback.step.show.view);

@@ -1,7 +1,8 @@
 """What people are told, chosen from the facts and the diagnosis.
 
     why/        why a thing is as it is, at any instant
-    stories/    what followed from an action or a fault
+    stories/    what an action or a fault leads to, in steps for a class
+    flows/      the causal facts of a flow or an object, as lines
     summaries/  the headline, the list of problems and the closing line
     moments/    the moments of the Overview's animations
     sequence    a flow as a sequence diagram

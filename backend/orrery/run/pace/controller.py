@@ -12,7 +12,7 @@ Without viewers, time passes at least in real time, so that real clients are ans
 of a client is shown at an increasing speed, so that it is answered before the client has waited too long.
 
 The Overview plays moments from the recording (`narration/moments`). While all viewers show it, time does not slow
-down for a request or for a client that waits.
+down for a request or for a client that waits, and a story sets the rate (`reading_pace`).
 
 The clock cannot fall behind without limit: in W seconds without a pause at least (W - MAX_BEHIND_S) / CATCH_UP virtual
 seconds pass, if the machine is fast enough and nobody has paused or slowed the clock. The further it is behind, the
@@ -31,7 +31,9 @@ from orrery.records.scenes import SceneRecord
 from orrery.records.time import Pace, PlaybackSegment
 from orrery.run.facts.causal.log import CausalFact
 from orrery.run.pace.patience import PATIENCE_S, Patience
+from orrery.run.pace.reading_pace import ReadingPace
 from orrery.run.pace.retries import Retries
+from orrery.run.pace.step_hold import StepHold
 from orrery.run.pace.story_pace import STORY_HOP_S, StoryPace
 from orrery.run.projections import Projections
 from orrery.run.record_store import RecordStore
@@ -81,6 +83,9 @@ class PaceController:
         self._load = projections.load
         self._waits = projections.waits
         self._moments = projections.moments
+        self._stories = projections.stories
+        self._reading = ReadingPace(projections.stories)
+        self._hold: StepHold | None = None
         self._moments_seen = 0
         self._clock = clock
         self.mode: Mode = "cinematic"
@@ -92,6 +97,7 @@ class PaceController:
         self.least_rate = 0.0  # of cinematic time, while a scene does not want to wait
         self.watched = True
         self.pages_animate = False
+        self.pages_tell = False  # whether they show stories, which an exercise does not
         self.patience = Patience(clock)
         self.after_slice: Callable[[], bool] = lambda: False  # a scene checks its condition; True: stop here
         self.is_acting: Callable[[], bool] = lambda: False  # such as an upgrade, which waits for each new machine
@@ -127,15 +133,21 @@ class PaceController:
         return not self.paused or self._goal is not None
 
     def play(self) -> None:
-        self.paused, self._goal = False, None
+        self.paused, self._goal, self._hold = False, None, None
 
     def pause(self) -> None:
         """Pauses, also in the middle of a step."""
-        self.paused, self._goal = True, None
+        self.paused, self._goal, self._hold = True, None, None
+
+    def play_step(self) -> None:
+        """Plays until the latest story has completed another step, and pauses there."""
+        self.play()
+        self._hold = StepHold(self._stories)
+        self._reading.skip()
 
     def step(self, kind: StepKind) -> None:
         """Continues to the next event, arrival of a message in focus, or milestone, and pauses there."""
-        self.paused = True
+        self.paused, self._hold = True, None
         self._goal, self._reached, self._calm = kind, False, False
         self._goal_from_ns = self._kernel.now_ns
         self._goal_limit_ns = self._kernel.now_ns + CALM_STEP_NS
@@ -156,7 +168,7 @@ class PaceController:
             yield self._advance_to_goal(deadline)
             return
         left_s = wall_s
-        while left_s > 1e-4 and not self.paused:
+        while left_s > 1e-4 and not self.paused and not self._holds():
             begin_ns = self._kernel.now_ns
             lingers = self._lingers()
             self.rate = self._choose_rate(left_s)
@@ -165,6 +177,7 @@ class PaceController:
             made_up_s = (self._kernel.now_ns - begin_ns) / SECOND / self.factor * self._catch_up
             self._behind_s = max(0.0, self._behind_s + spent_s - made_up_s)
             left_s -= spent_s
+            self._reading.spend(spent_s * self.factor)
             if lingers:
                 self._story.linger_s -= spent_s * self.factor
             if self._clock() >= deadline:
@@ -201,6 +214,16 @@ class PaceController:
         while (due_ns := kernel.next_time_ns()) is not None and due_ns <= until_ns:
             kernel.run_until(until_ns)
 
+    def _holds(self) -> bool:
+        """Pauses if the step that Page Down has asked for is complete."""
+        if (end_ns := self._hold_ns()) <= self._kernel.now_ns:
+            self.pause()
+        return end_ns <= self._kernel.now_ns
+
+    def _hold_ns(self) -> int:
+        end_ns = self._hold.end_ns() if self._hold is not None else None
+        return FOREVER_NS if end_ns is None else end_ns
+
     def _at_last_step(self) -> bool:
         """Whether the last step is reached; a run of another release may be past it."""
         return self._last_step is not None and self._kernel.steps >= self._last_step
@@ -213,7 +236,7 @@ class PaceController:
         kernel = self._kernel
         begin_ns = kernel.now_ns
         end_ns = begin_ns + max(1, round(wall_s * self.rate * SECOND)) if self.mode != "fastest" else FOREVER_NS
-        end_ns = min(end_ns, self._last_ns)
+        end_ns = min(end_ns, self._last_ns, self._hold_ns())
         self._reached = False
         while kernel.now_ns < end_ns and not self._reached:
             kernel.run_until(min(end_ns, kernel.now_ns + SLICE_NS), max_steps=self._last_step)
@@ -272,6 +295,9 @@ class PaceController:
         if self._lingers():
             self._catch_up = CATCH_UP
             return self.factor * max(LINGERING_RATE, self._least_rate())
+        if self._is_told and self._reading.is_telling and not (self._pending_work.leaderless() or self._votes(moving)):
+            self._catch_up = CATCH_UP_AT_REST
+            return self.factor * min(self._reading.rate(), KEEPING_RATE if self.patience.keeping_alive else math.inf)
         if self._pages_play_focus():
             self.rate = max(self.rate, self.factor)
         elif self._follows_story():
@@ -301,7 +327,17 @@ class PaceController:
         return self.pages_animate and self.mode == "cinematic" and not self.every_message
 
     def _pages_play_focus(self) -> bool:
-        return self._is_animated and self._follows_story() and self._flows.by_number[self.focus or 0].kind == "request"
+        if not self._is_animated or not self._follows_story():
+            return False
+        return self._is_told or self._flows.by_number[self.focus or 0].kind == "request"
+
+    @property
+    def _is_told(self) -> bool:
+        return self.pages_tell and self._is_animated
+
+    def _votes(self, moving: list[MessageSent]) -> bool:
+        """Whether the messages are those of an election, which the pages draw as they travel."""
+        return bool(moving) and self._flows.by_number[moving[0].flow].kind == "election"
 
     def _lingers(self) -> bool:
         """Not while a client waits for its answer."""
@@ -380,9 +416,9 @@ class PaceController:
             arrived = self._awaited_messages.pop(event.message, False)  # type: ignore[attr-defined]
             if self._goal == "message" and (arrived or self._calm):
                 self._stop_here()
-        if self._moments_seen != self._moments.count:
-            self._moments_seen = self._moments.count
-            if self._is_cinematic():
+        if self._moments_seen != self._moments.count + self._stories.changes:
+            self._moments_seen = self._moments.count + self._stories.changes
+            if self._is_cinematic() or self._hold is not None:
                 self._stop_here()  # so that the recording has the records of this instant
         if self._goal == "event" and kind is not MessageReceived and self._is_step(event):
             self._stop_here()

@@ -69,8 +69,10 @@ from orrery.run.facts.traffic.ways import Traffic
 from orrery.run.facts.workloads.applications import Applications
 from orrery.run.facts.workloads.pods_and_nodes import Workloads
 from orrery.run.guard import part_of
-from orrery.run.narration.flows.progress import StoryProgress
+from orrery.run.narration.flows.progress import FlowProgress
 from orrery.run.narration.moments import Moments
+from orrery.run.narration.stories.following import Stories
+from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.summaries.consequences import Consequences
 from orrery.run.narration.summaries.problems import Problems
 from orrery.run.narration.why.answers import WhyStories
@@ -135,12 +137,17 @@ class Projections:
         self.etcd_activity = self._add(EtcdActivity)
         self.marks = self._add(Marks, store, self.objects)
         self.causal = self._add(FactRecorder, cluster, self.objects)
-        self._add(StoryProgress, store, self.causal.log)
+        self._add(FlowProgress, store, self.causal.log)
         held = HeldWorkloads(self.objects, self.reports, self.inquire)
         stuck = self._add(StuckObjects, cluster, self.objects, faults, plane, self.causal.log, held, self.inquire)
         self._add(Problems, store, self.availability, self.outages, stuck)
         self.waits = self._add(RunningWaits, store, cluster, self.objects, self.reports, silences)
         self.pending_work = self._add(PendingWork, self.objects, self.consensus, plane)
+        sources = StorySources(
+            cluster, self.objects, self.causal.log, self.moments, self.inquire, self.reports, self.availability,
+            self.outages, self.quorum, plane, dependencies,
+        )
+        self.stories = self._add(Stories, store, sources)
         self.watch_requests = self._add(WatchRequests)
         self.interiors = self._add(Interiors, store, self.objects)
         store.touch(kernel.now_ns, "settings", lambda: settings_of(cluster))

@@ -120,7 +120,7 @@ class DetailCollector:
             instants.setdefault(path, []).append(t_ns)
 
         for t_ns, record_id, record in self._changes:
-            if record.get("type") in ("story", "flow"):
+            if record.get("type") in ("progress", "story", "flow"):
                 path = f"/story/flow/{record['flow']}?"
                 if not record.get("in_flight") or path not in instants:
                     note(path, t_ns)
@@ -133,7 +133,7 @@ class DetailCollector:
             states[record_id] = state
             if not record:
                 del subjects[record_id]
-            elif record["type"] != "story":
+            elif record["type"] not in ("progress", "story"):
                 subjects[record_id] = subject
             note(_path("/story/why", subject=subject) + "&", t_ns)
         found = yield from self._keep(
@@ -252,8 +252,8 @@ def _subject_of(record: Mapping[str, Any], t_ns: int) -> tuple[str, object] | No
             return record["id"].replace("/", ":"), record["until_ns"]
         case {"type": "wait"}:
             return record["address"], t_ns
-        case {"type": "story", "latest": {"address": address}} if address.startswith(("pod:", "host:")):
-            return address, record["steps"]
+        case {"type": "progress", "address": address} | {"type": "story", "latest": {"address": address}}:
+            return (address, t_ns) if address.startswith(("pod:", "host:")) else None
     return None
 
 

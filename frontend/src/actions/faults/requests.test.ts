@@ -2,16 +2,15 @@ import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { until } from '../../model/until.fixture';
 import { fault, undo } from '../actions';
 import { faultsFor } from '../menus/faultActions';
-import { expectation } from '../../state/expectation.svelte';
+import { undoOffer } from '../../state/undoOffer.svelte';
 import { api } from '../../state/api';
 import { settings } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
 import type { AnyRecord, FaultRecord, RecordSnapshot } from '../../wire';
-import { Click } from '../menus/click.svelte';
 import { activeFaults, faultText } from './active';
 import { definitions } from '../../state/definitions.svelte';
 import { DEFINITIONS } from './faults.fixture';
-import { undoOf, usualText, watchText } from './requests';
+import { undoOf, watchText } from './requests';
 
 const host = (name: string) => ({ type: 'host', id: `host/${name}`, name, role: 'etcd', order: 0, up: true }) as AnyRecord;
 const process = (id: string, state = 'running') => ({ type: 'component', id, host: id.split('/')[0], name: id.split('/')[1], state }) as AnyRecord;
@@ -52,49 +51,15 @@ it('expects nothing of a cluster that has no quorum', () => {
   expect([usual.includes(what.en), watchText(crash).includes(what.en)]).toEqual([false, true]);
 });
 
-it('expects the usual again once the cluster can act', async () => {
-  const crash = { fault: 'crash-process', component: 'b/kubelet' };
-  const parts = [host('b'), process('b/kubelet')];
-  const sent = vi.spyOn(api, 'fault').mockResolvedValue({ flow: 1 } as never);
-  show(...parts, { type: 'outage', id: 'outage/eviction', kind: 'eviction', what: { en: 'No eviction.', ko: '' } } as AnyRecord);
-  await fault(crash);
-  const said = () => [expectation.current!.words()];
-  expect(said()[0]).toContain('No eviction.');
-  show(...parts);
-  expect(said()).toEqual([watchText(crash)]);
-  sent.mockRestore();
-  expectation.clear();
-});
-
 const worker = (name: string, unschedulable: boolean, ...taints: string[]) => [
   { ...host(name), role: 'worker' } as AnyRecord,
   { type: 'node', id: `node/${name}`, name, host: name, ready: 'True', unschedulable, taints } as unknown as AnyRecord,
 ];
 
-it.each([
-  ['no other worker', worker('b', true)],
-  ['only if they tolerate', worker('b', false, 'gpu=yes:NoSchedule')],
-  ['recreated on other nodes', worker('b', false, 'gpu=yes:PreferNoSchedule')],
-])('expects of a drain: %s', async (expected, other) => {
-  show(...worker('a', false), ...other);
-  vi.spyOn(api, 'act').mockResolvedValue({ number: 1, line: '', output: '', status: 0, path: [] });
-  const command = { id: 'drain', of: 'host/a', undo: 'uncordon', watch: 'recreated on other nodes' };
-  await new Click({ label: 'Drain', command }, { left: 0, right: 0, top: 0, bottom: 0 }).start();
-  expect(expectation.current!.words()).toContain(expected);
-  expectation.clear();
-});
-
-it('expects evictions after a crash although a drain is blocked, until it learns that the other worker is closed', async () => {
-  const sent = vi.spyOn(api, 'fault').mockResolvedValue({ flow: 1 } as never);
+it('expects evictions after a crash although a drain is blocked', () => {
   const drain = { type: 'outage', id: 'outage/eviction', kind: 'eviction', is_of_drain: true, what: { en: 'Not drained.', ko: '' } } as AnyRecord;
   show(...worker('a', true), ...worker('b', false), drain);
-  await fault({ fault: 'crash-host', host: 'a' });
-  const { words } = expectation.current!;
-  expect(words()).toBe(usualText({ fault: 'crash-host', host: 'a' }));
-  show(...worker('a', true), ...worker('b', true));
-  expect(words()).toContain('no other worker');
-  sent.mockRestore();
-  expectation.clear();
+  expect(watchText({ fault: 'crash-host', host: 'a' })).not.toContain('Not drained.');
 });
 
 it('expects no new Pods when the last open worker goes', () => {
@@ -154,18 +119,18 @@ it('does not undo a fault that is already repaired, which would restart a runnin
   ] as const;
   for (const [broke, repair] of repaired) {
     await fault(broke);
-    expect(expectation.current?.undo).toBeDefined();
+    expect(undoOffer.current).not.toBeNull();
     await fault(repair);
-    expect(expectation.current).toBeNull();
+    expect(undoOffer.current).toBeNull();
     undo();
     expect(sent).toHaveBeenLastCalledWith(repair);
   }
   await fault({ fault: 'fill-disk', host: 'a' });
   await fault({ fault: 'heal-fill-disk', host: 'b' });
-  expect(expectation.current).toBeNull();
+  expect(undoOffer.current).toBeNull();
   undo();
   await until(() => expect(sent).toHaveBeenLastCalledWith({ fault: 'heal-fill-disk', host: 'a' }));
-  expect(expectation.current).toBeNull();
+  expect(undoOffer.current).toBeNull();
   sent.mockRestore();
 });
 

@@ -43,14 +43,14 @@ function hostLostBy({ fault, host, component, groups }: FaultRequest): string {
   return fault === 'crash-host' || fault === 'shutdown-host' ? String(host) : String(component ?? '').split('/')[0]!;
 }
 
-export function usualText(request: FaultRequest): string {
+function usualText(request: FaultRequest): string {
   const watch = definitions.get(request.fault)?.watch ?? {};
   const found = undoOf(request) && [...placesOf(request), ''].map((place) => watch[place]).find((text) => text !== undefined);
   return found ? fillWords(found) : '';
 }
 
 /** What to expect when a worker goes and no other could take its Pods; empty if one could. */
-export function lastNodeText(name: string): string {
+function lastNodeText(name: string): string {
   const open = [...store.table('node').values()].filter((node) => {
     const host = store.table('host').get(`host/${node.host}`);
     return host?.role === 'worker' && (node.name === name || (host.up && node.ready === 'True' && !node.unschedulable));
@@ -61,7 +61,7 @@ export function lastNodeText(name: string): string {
 }
 
 /** What to expect while the control plane cannot act; empty if it can. `evicts`: the fault should lead to evictions. */
-export function stalledText(evicts = false): string {
+function stalledText(evicts: boolean): string {
   const kinds = ['api', 'quorum', ...(evicts ? ['entry', 'controllers', 'eviction'] : [])];
   const outage = [...store.table('outage').values()].find(({ kind, is_of_drain }) => kinds.includes(kind) && !is_of_drain);
   return outage ? t('faults.stalled', { what: localize(outage.what) }) : '';

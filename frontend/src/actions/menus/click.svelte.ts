@@ -3,18 +3,17 @@ import { access } from '../../state/access.svelte';
 import { type Api, apiOf } from '../../state/api';
 import { currentBranch } from '../../state/currentBranch.svelte';
 import { drawer } from '../../state/drawer.svelte';
-import { expectation } from '../../state/expectation.svelte';
 import { showLogs } from '../../state/logs.svelte';
 import type { Anchor } from '../../state/menu.svelte';
 import { route } from '../../state/route.svelte';
 import { settings } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
 import { toasts } from '../../state/toasts.svelte';
-import { localize, t } from '../../text/index.svelte';
+import { undoOffer } from '../../state/undoOffer.svelte';
+import { t } from '../../text/index.svelte';
 import type { ActionProgress } from '../../wire';
 import { attempt, beforeUndo, canUndo, forget, inject } from '../actions';
 import { inThePresent } from '../branches';
-import { lastNodeText, stalledText } from '../faults/requests';
 import type { Action, Command } from './action';
 
 type Clicked = Pick<Action, 'label' | 'hint' | 'command' | 'faults' | 'show'>;
@@ -65,9 +64,9 @@ export class Click {
   }
 
   async start(values: Record<string, string> = {}, run?: Api): Promise<void> {
-    const { command, faults = [], hint } = this.action;
+    const { command, faults = [] } = this.action;
     [this.state, this.error, this.progress] = ['running', '', undefined];
-    await attempt(command ? this.carryOut(command, values, run) : inject(faults, hint), (text) => (this.error = text));
+    await attempt(command ? this.carryOut(command, values, run) : inject(faults), (text) => (this.error = text));
     this.end();
   }
 
@@ -90,9 +89,9 @@ export class Click {
     const request = { action: command.id, of: command.of, values, language: settings.language };
     const send = async (asked: Api) => {
       const [first, run] = [await asked.act(request), apiOf(asked.branch || currentBranch.id)];
-      return { first, run, expected: this.announce(command, run) };
+      return { first, run, undo: this.offerUndo(command, run) };
     };
-    const { first, run, expected } = await beforeUndo(given ? send(given) : inThePresent(send));
+    const { first, run, undo } = await beforeUndo(given ? send(given) : inThePresent(send));
     [this.run, this.progress] = [run, first];
     const began = store.run;
     const isReplaced = () =>
@@ -102,11 +101,11 @@ export class Click {
       if (isReplaced()) return;
       this.progress = await run.actionProgress(first.number);
     }
-    if (this.progress.status !== 0 && expectation.current === expected) expectation.clear();
+    if (this.progress.status !== 0 && undoOffer.current === undo) undoOffer.clear();
   }
 
-  /** Says what to expect, and offers to undo the command in its own run. Any change outdates the previous offer. */
-  private announce({ id, of, undo, watch, effect }: Command, run: Api): unknown {
+  /** Offers to undo the command in its own run. Any change outdates the previous offer. */
+  private offerUndo({ of, undo, watch, effect }: Command, run: Api): unknown {
     if (effect !== 'report') forget();
     if (!undo) return undefined;
     const back = () => {
@@ -114,8 +113,7 @@ export class Click {
       void new Click({ label: t('faults.undo'), command: { id: undo, of } }, this.at).start({}, run);
     };
     canUndo(back);
-    const ofLastNode = () => (id === 'drain' ? lastNodeText(of.replace('host/', '')) : '');
-    if (watch) expectation.set(() => stalledText() || ofLastNode() || localize(watch), back);
-    return watch && expectation.current;
+    if (watch) undoOffer.set(back);
+    return back;
   }
 }

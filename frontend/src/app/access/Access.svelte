@@ -18,6 +18,8 @@
   const presents = $derived(access.view.is_class && access.view.role === 'presenter');
   const follows = $derived(access.follows);
   const shownBranch = $derived(store.prepared || store.run?.branch);
+  /** The presenter's view can arrive before the step that it names. */
+  const hasPresentersStep = $derived(store.stories.some(({ id, steps }) => id === store.presented?.story && steps.length > store.presented.story_step));
   let isFirst = true;
   let isPostponed = false;
   /** Counts the dialogs after which the page catches up with the presenter. */
@@ -39,7 +41,9 @@
     const wanted = store.presented;
     void closed;
     // Once more when the branch has arrived, for the instant in it.
+    void hasPresentersStep;
     if (follows && wanted && shownBranch) untrack(() => followUnlessBusy(wanted));
+    else store.playback.player.lead = null;
   });
 
   /** The page does not change below an open dialog: somebody may be typing there. */

@@ -3,7 +3,7 @@ import type { PresenterView } from '../../wire';
 import { takeSecret } from '../../state/access.svelte';
 import { ViewSender } from './following';
 
-const view = (t_ns: number | null): PresenterView => ({ type: 'presenter', branch: 'main', route: '/raft', t_ns, step: '' });
+const view = (t_ns: number | null): PresenterView => ({ type: 'presenter', branch: 'main', route: '/raft', t_ns, step: '', story: '', story_step: 0 });
 
 it('sends a changed view at once, then only the latest at intervals', async () => {
   vi.useFakeTimers();

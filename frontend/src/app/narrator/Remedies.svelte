@@ -6,7 +6,7 @@
   import { presentation } from '../../settings/presentation.svelte';
   import { settings } from '../../settings/settings.svelte';
   import { access } from '../../state/access.svelte';
-  import { expectation } from '../../state/expectation.svelte';
+  import { undoOffer } from '../../state/undoOffer.svelte';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
@@ -17,13 +17,13 @@
   const improvement = $derived(
     consequence?.improvement && consequence.improvement.from_ns > store.horizonNs ? consequence.improvement : null,
   );
-  const undo = $derived(expectation.current?.undo);
+  const undo = $derived(undoOffer.current);
   let isTrying = $state(false);
 
   /** The lanes compare the two tries. */
   async function again(chosen: Improvement): Promise<void> {
     isTrying = true;
-    expectation.clear();
+    undoOffer.clear();
     await attempt(tryAgain(chosen));
     [isTrying, lanes.areOpen] = [false, true];
   }
@@ -36,7 +36,7 @@
       data-testid="undo-fault"
       onclick={() => {
         undo();
-        expectation.clear();
+        undoOffer.clear();
       }}
     >
       {t('faults.undo')}
@@ -57,10 +57,13 @@
 {#if narrator.problems > 0 && access.may('why')}
   <button
     class="button danger"
+    class:notice={narrator.notice}
     data-testid="open-problems"
     onclick={() => route.choose({ kind: 'problems', id: 'all' })}
   >
-    {t('narrator.problems', { count: narrator.problems })}
+    {#if narrator.notice}
+      <span class="clip" data-testid="outage-notice">{narrator.notice.title}</span>
+    {:else}{t('narrator.problems', { count: narrator.problems })}{/if}
   </button>
 {/if}
 {#if presentation.hasControls}
@@ -68,7 +71,7 @@
     <button class="button repair" data-need="repair" data-testid="heal-all" title={t('top.fault.heal')} onclick={heal}>
       {t('faults.heal')}
     </button>
-  {:else if consequence && consequence.tone !== 'bad'}
+  {:else if consequence && consequence.tone !== 'bad' && (improvement || !store.story)}
     <button class="button" data-testid="narration-dismiss" onclick={() => narrator.dismiss()}>
       {t('narrator.dismiss')}
     </button>
@@ -76,6 +79,10 @@
 {/if}
 
 <style>
+  .notice {
+    max-width: min(24rem, 34vw);
+  }
+
   .button.repair,
   .button.repair:hover {
     border-color: transparent;

@@ -1,13 +1,15 @@
-import { afterAll, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { definitions } from '../../state/definitions.svelte';
 import { DEFINITIONS } from '../../actions/faults/faults.fixture';
 import { settings } from '../../settings/settings.svelte';
-import { expectation } from '../../state/expectation.svelte';
 import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 import type { AnyRecord, Batch, Mark, MessageView, MessageOutcome, Pace, RecordSnapshot } from '../../wire';
 import { narrator } from './narration.svelte';
+import { hopSentence } from './messageSentence';
 import { markSentence } from './sentences';
+import { moment } from '../../model/moments.fixture';
+import { story } from '../../model/stories.fixture';
 import { readingMs } from '../../model/reading';
 
 const MS = 1e6;
@@ -21,8 +23,6 @@ const CALM = [host('cp-1'), host('worker-1'), process('cp-1/kube-apiserver'), pr
 
 let now = 0;
 let seq = 0;
-const stop = narrator.start();
-afterAll(stop);
 
 /** The server's next batch: `ms` of virtual time shown in `ms` of real time. */
 function tell(ms: number, what: { records?: AnyRecord[]; gone?: AnyRecord[]; messages?: MessageView[]; outcomes?: MessageOutcome[]; marks?: Mark[]; pace?: Partial<Pace> } = {}): void {
@@ -73,16 +73,6 @@ it('says what the cluster cannot do at present', () => {
   expect(narration()).toBe(`${what.en} because none runs.`);
 });
 
-it('stays with a stall while its messages keep getting lost', () => {
-  tell(6000, { records: [{ type: 'outage', id: 'outage/quorum', kind: 'quorum', what: 'No writes.', why: 'No quorum.' } as unknown as AnyRecord] });
-  for (const id of [80, 81]) {
-    tell(200, { messages: [message(id, 'cp-1/etcd', 'cp-2/etcd', 'raft', 'RequestPreVote term 3')] });
-    tell(300, { outcomes: [{ message: id, state: 'dropped', where: 'target', reason: 'host down', t_ns: now + 50 * MS, arrives_ns: null }] });
-    expect(narration()).toBe('No writes. No quorum.');
-    pass(6000);
-  }
-});
-
 const words = (en: string) => ({ en, ko: en });
 const problem = (id: string, about: string, text: string, more = {}) =>
   ({ type: 'problem', id, about, address: '', downtime: '', title: words(text), text: words(text), ...more }) as AnyRecord;
@@ -97,80 +87,8 @@ it('puts an outage before a fault, and a fault before a Pod', () => {
   expect([narration(), narrator.problems]).toEqual(['cart is down.', 3]);
 });
 
-it('tells what to expect, then the outage, and its summary until the next action', () => {
-  const rest = { pace: { focus: null } };
-  const consequence = (tone: string, text: string) => ({ type: 'consequence', id: 'consequence', began_ns: 0, hosts: [], text: words(text), tone }) as unknown as AnyRecord;
-  expectation.set(() => 'Expected: trouble.');
-  tell(500, rest);
-  expect(narration()).toBe('Expected: trouble.');
-  tell(1000, { records: [consequence('bad', 'cart is down.')], ...rest });
-  expect(narration()).toBe('cart is down.');
-  route.view = 'overview';
-  tell(300, { messages: [message(90, 'cp-1/kube-apiserver', 'cp-1/etcd', 'etcd', 'Txn', 5000)] });
-  pass(1000);
-  expect(narration(), 'on the map, no message displaces it').toBe('cart is down.');
-  tell(6000, { records: [consequence('ok', 'cart was down.')], ...rest });
-  expect(narration()).toBe('cart was down.');
-  tell(12_000, { marks: [mark(12, 'delete', 'default/web')], ...rest });
-  expect(narrator.current.tone).toBe('calm');
-  expectation.clear();
-});
-
-it('says after a repair what an edit has left broken', () => {
-  const records = [problem('cart', 'service', 'cart is scaled to 0.', { is_outage: true, needs_edit: true })];
-  tell(200, { records, marks: [mark(11, 'heal', '', { fault: 'heal-all' })] });
-  expect(narration()).toMatch(/ Still broken: cart is scaled to 0\.$/);
-});
-
 it('calls a tie a tie', () => {
   expect(markSentence(mark(13, 'scheduled', 'web-1', { node: 'worker-1', score: 480, nodes: 4, ties: 3 }))).toContain('picked at random from 3 nodes that all scored 480');
-});
-
-it('says that a leader has exited because it lost its Lease', () => {
-  const id = 'cp-1/kube-scheduler';
-  const exited = { ...process(id, 'crashed'), leader: false, blocked: words('Its API server cannot answer.') };
-  tell(200, { records: [exited as AnyRecord], marks: [mark(12, 'component-crash', id, { reason: 'exited' })] });
-  expect(narration()).toMatch(/could not renew its Lease and has exited\. Its API server cannot answer\.$/);
-});
-
-it('reports a lost message at once, not as received', () => {
-  const news = message(1, 'outside/load-balancer', 'worker-1/kubelet', 'watch', 'MODIFIED web-1');
-  tell(200, { messages: [news] });
-  expect(narration()).toBe('The load balancer forwards a watch event to kubelet: web-1 was modified.');
-  const lost: MessageOutcome = { message: 1, state: 'dropped', where: 'target', reason: 'the process is down', t_ns: now + 50 * MS, arrives_ns: null };
-  tell(300, { outcomes: [lost] });
-  expect([narration(), narrator.current.tone]).toEqual(['A watch event about web-1 does not reach kubelet: the process is down.', 'bad']);
-});
-
-it('says why a message is delayed until it arrives', () => {
-  tell(200, { messages: [message(2, 'outside/load-balancer', 'worker-1/kubelet', 'watch', 'ADDED web-1')] });
-  tell(300, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver is hung', t_ns: now + 50 * MS, arrives_ns: null }] });
-  expect(narration()).toBe('A watch event about web-1 is delayed on its way to kubelet: the receiver is hung.');
-  tell(400, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver is hung', t_ns: now + 50 * MS, arrives_ns: now + 60 * MS }] });
-  expect(narration()).not.toContain('held up');
-});
-
-it('describes a command for a container with its sender and receiver', () => {
-  tell(200, { messages: [message(3, 'cp-1/kube-apiserver', 'worker-1/kubelet', 'api', 'POST exec/default/web-1/nginx')] });
-  expect(narration()).toBe('The API server on cp-1 asks the kubelet on worker-1 to run a command in Pod web-1.');
-});
-
-it('keeps a sentence until it has been read, unless it is no longer true', () => {
-  tell(200, { marks: [mark(1, 'fault', 'worker-1', { fault: 'crash-host' })], records: [host('worker-1', false), down('worker-1')] });
-  const before = narration();
-  expect(before).toContain('worker-1 is down');
-  tell(readingMs(before) - 600, { messages: [message(4, 'cp-1/kube-apiserver', 'cp-1/etcd', 'etcd', 'Range web')] });
-  expect(narration()).toBe(before);
-  tell(300, { marks: [mark(2, 'heal', 'worker-1', { fault: 'restart-host' }, [1])], records: [host('worker-1')], gone: [down('worker-1')] });
-  expect(narration()).toBe('Host worker-1 boots again.');
-});
-
-it('does not show a past event for minutes', () => {
-  tell(200, { marks: [mark(3, 'scale', 'default/web', { replicas: 5 })], records: [{ type: 'object', id: 'object/deployments/default/web', resource: 'deployments' } as AnyRecord] });
-  expect(narration()).toBe('Scaling web to 5 replicas.');
-  // Much real time passes, but hardly any virtual time.
-  pass(12000);
-  expect(narration()).toBe('The cluster is idle, apart from heartbeats and lease renewals.');
 });
 
 it('does not call the cluster idle while clients send requests', () => {
@@ -180,52 +98,66 @@ it('does not call the cluster idle while clients send requests', () => {
   expect(narration()).toBe('The cluster is ready.');
 });
 
-it('reports faults before other events', () => {
-  tell(300, { marks: [mark(4, 'no-leader', 'cp-1/etcd'), mark(5, 'pod-running', 'default/web-1')], records: [raft('follower')] });
-  expect(narration()).toBe('etcd has no leader: writes must wait.');
-});
-
 it('allows more time for Korean syllables than for Latin letters', () => {
   expect(readingMs('호스트 worker-1이 꺼져 있습니다.')).toBeGreaterThan(readingMs('worker-1 is down now, all'));
 });
 
-it('keeps the spelling of a Pod at the start of a sentence', () => {
-  tell(200, { messages: [message(1, 'worker-1/shop:curl', 'worker-1/web', 'traffic', 'GET /')] });
-  expect(narration()).toMatch(/^shop/);
-  tell(9000);
-  tell(200, { messages: [message(2, 'outside/load-balancer', 'cp-1/kube-apiserver', 'api', 'GET pods')] });
-  expect(narration()).toMatch(/^The load balancer/);
+it('says that a leader has exited because it lost its Lease, and that a leak has ended in a kill', () => {
+  const id = 'cp-1/kube-scheduler';
+  tell(200, { records: [{ ...process(id, 'crashed'), leader: false, blocked: words('Its API server cannot answer.') } as AnyRecord] });
+  pass(200);
+  expect(markSentence(mark(12, 'component-crash', id, { reason: 'exited' }))).toMatch(/could not renew its Lease and has exited\. Its API server cannot answer\.$/);
+  expect(markSentence(mark(14, 'heal', 'shop/cart/cart', { fault: 'heal-leak-memory', ended: 'memory' }))).toContain('OOMKilled');
 });
 
-it('changes the language of the current sentence at once', () => {
-  tell(200, { messages: [message(1, 'outside/load-balancer', 'cp-1/kube-apiserver', 'api', 'GET pods')] });
-  expect(narration()).toContain('load balancer');
+it('describes a message with its sender and receiver, and says why it is lost or delayed', () => {
+  const news = message(1, 'outside/load-balancer', 'worker-1/kubelet', 'watch', 'MODIFIED web-1');
+  const lost: MessageOutcome = { message: 1, state: 'dropped', where: 'target', reason: 'the process is down', t_ns: now, arrives_ns: null };
+  expect([null, lost, { ...lost, state: 'delayed' as const, reason: 'it is hung' }].map((outcome) => hopSentence(news, outcome))).toEqual([
+    'The load balancer forwards a watch event to kubelet: web-1 was modified.',
+    'A watch event about web-1 does not reach kubelet: the process is down.',
+    'A watch event about web-1 is delayed on its way to kubelet: it is hung.',
+  ]);
+  expect(hopSentence(message(3, 'cp-1/kube-apiserver', 'worker-1/kubelet', 'api', 'POST exec/default/web-1/nginx'))).toBe('The API server on cp-1 asks the kubelet on worker-1 to run a command in Pod web-1.');
+  expect(hopSentence(message(1, 'worker-1/shop:curl', 'worker-1/web', 'traffic', 'GET /'))).toMatch(/^shop/);
+});
+
+it('shows the step of the instant, with the counter of that instant, and keeps the last one', () => {
+  const told = story(7, [now + MS, now + 500 * MS], { state: 'running' });
+  const counted = (text: string) => ({ ...told, steps: [told.steps[0]!, { ...told.steps[1]!, sentence: { en: text, ko: '하나' } }] });
+  const [beginNs, pace] = [now, { mode: 'real-time' as const }];
+  tell(400, { records: [{ ...told, steps: told.steps.slice(0, 1) }], pace });
+  expect(narration()).toBe('Step 1 of story 7.');
+  tell(1000, { records: [counted('1 of 3')], pace });
+  const { key } = narrator.current;
+  tell(60_000, { records: [{ ...counted('3 of 3'), state: 'done' }], pace });
+  expect([narration(), narrator.current.key]).toEqual(['3 of 3', key]);
+  store.scrubTo(beginNs + 900 * MS);
+  pass(50);
+  expect(narration()).toBe('1 of 3');
   settings.language = 'ko';
-  pass(100);
-  expect(narration()).toContain('로드 밸런서');
+  expect(narration()).toBe('하나');
+  store.backToLive();
 });
 
-const story = (steps: number, text: string, setting = '') =>
-  ({ type: 'story', id: 'story/7', flow: 7, steps, latest: { actor: 'Scheduler', text, setting, tone: 'blue', event: steps, start_ns: now, end_ns: now + 1 } }) as AnyRecord;
+it('gives an outage a notice unless the story is about it', () => {
+  const outage = problem('problem/shop/cart', 'service', 'cart is down.', { is_outage: true });
+  tell(400, { records: [story(7, [now + MS], { explains: [outage.id] }), outage] });
+  expect(narrator.notice).toBeUndefined();
+  tell(400, { records: [story(8, [now + MS])] });
+  expect([narration(), narrator.notice?.title]).toEqual(['Step 1 of story 8.', 'cart is down.']);
+});
 
-it('follows the story of the flow in focus, and its messages only on request', () => {
-  const hop = (id: number) => [message(id, 'cp-1/kube-apiserver', 'cp-1/etcd', 'etcd', 'Txn web', 2900)];
-  tell(1500, { records: [story(2, 'chose worker-1')], messages: hop(1) });
-  expect(narration()).toBe('Scheduler chose worker-1.');
-  tell(1500, { records: [story(3, 'took over', 'lease=15s')] });
+it('plays the recorded sentences and animations of an earlier release', () => {
+  const line = { actor: 'Scheduler', text: 'took over', setting: 'lease=15s', tone: 'blue', event: 1, start_ns: now, end_ns: now + 1 };
+  const [beginNs, stop] = [now, store.playMoments()];
+  tell(1500, { records: [{ type: 'story', id: 'story/7', flow: 7, steps: 2, latest: line } as AnyRecord] });
   expect(narration()).toBe('Scheduler took over (lease=15s).');
-  tell(4000);
-  tell(2500, { records: [story(4, 'chose worker-2')], messages: hop(2), pace: { every_message: true } });
-  expect(narration()).toContain('etcd');
-});
-
-it('reports what happens at the very instant that the page is waiting at', () => {
-  pass(1000);
-  tell(300, { marks: [{ ...mark(1, 'heal', 'worker-1', { fault: 'restart-host' }), t_ns: now }], pace: { focus: null } });
-  expect(narration()).toContain('worker-1');
-});
-
-it('tells the end of a leak as the kill that it is', () => {
-  tell(200, { marks: [mark(14, 'heal', 'shop/cart/cart', { fault: 'heal-leak-memory', ended: 'memory' })] });
-  expect([narration(), narrator.current.tone]).toEqual([expect.stringContaining('OOMKilled'), 'bad']);
+  tell(3000, { records: [moment(now + MS, { flow: 7, sentence: 'etcd stores the new Pod web.' })] });
+  store.scrubTo(beginNs + 1400 * MS);
+  store.playPast(1);
+  pass(600);
+  expect([narration(), store.moment?.ms]).toEqual(['etcd stores the new Pod web.', 1000]);
+  store.backToLive();
+  stop();
 });

@@ -21,6 +21,8 @@ export interface Problem {
   needsEdit?: boolean;
   /** The control plane does not do a part of its work. */
   isStall?: boolean;
+  /** It is a stall, or a Service answers no request. */
+  isOutage?: boolean;
 }
 
 const STALLED: Record<OutageRecord['kind'], string> = {
@@ -45,6 +47,7 @@ export function problemsAt(table: Tables): Problem[] {
     id,
     address: componentNamed(STALLED[kind], table),
     isStall: true,
+    isOutage: true,
     title: localize(what),
     text: `${localize(what)} ${localize(why)}`,
   }));
@@ -73,9 +76,17 @@ export function hasLeader(table: Tables): boolean {
   return members.length === 0 || members.some((raft) => raft.role === 'leader' && runs(raft.component));
 }
 
-function ofRecord({ id, title, text, address, downtime, needs_edit }: ProblemRecord): Problem {
+function ofRecord({ id, title, text, address, downtime, needs_edit, is_outage }: ProblemRecord): Problem {
   const story = downtime && `downtime:${downtime}`;
-  return { id, title: localize(title), text: localize(text), address, story, needsEdit: needs_edit };
+  return {
+    id,
+    title: localize(title),
+    text: localize(text),
+    address,
+    story,
+    needsEdit: needs_edit,
+    isOutage: is_outage,
+  };
 }
 
 function ofFault(fault: FaultRecord, table: Tables): Problem[] {

@@ -52,7 +52,6 @@ export const inspector = {
   'inspect.ignored': 'These settings have no effect (not simulated, or misspelt):',
   'inspect.gone': 'It does not exist at this moment.',
   'inspect.dropped': 'lost: {reason}',
-  'inspect.recent': 'Recent',
   'inspect.pods': 'Pods',
   'inspect.namespace': 'namespace',
   'inspect.links': 'Links',

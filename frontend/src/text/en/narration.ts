@@ -58,7 +58,6 @@ export const narration = {
   'say.permit-wait': 'Room is reserved for {subject} on {node}, but {plugin} has not permitted the binding yet.',
   'say.pod-running': '{subject} is running.',
   'say.pod-running.node': '{pod} is running on {node}.',
-  'say.heal.left': '{said} Still broken: {left}',
   'say.lost-lease': '{subject} could not renew its Lease and has exited. {why}',
   'say.component-exit': '{subject} has exited and is being restarted.',
   'say.component-stopped': '{subject} is not running.',
@@ -97,8 +96,5 @@ export const narration = {
   'narrator.problems': '{count} {count|problem|problems}',
   'narrator.whole': 'Read the whole sentence',
   'narrator.dismiss': 'Got it',
-  'say.rollout': 'Rolling out {name}: {ready} of {count} new Pods ready.',
-  'say.rolloutPaused': 'The rollout of {name} is paused until you resume it.',
-  'say.autoscaler': 'Autoscaling {summary} (current/target).',
   'say.outOfMemory': '{subject} ran out of memory and was killed by the kernel: OOMKilled.',
 } as const;

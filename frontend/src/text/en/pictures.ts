@@ -27,8 +27,6 @@ export const pictures = {
   'election.waiting': '{count} {count|write|writes} waiting',
   'election.writes': 'Writes succeed again',
   'election.newWrites': 'New writes succeed; {count} earlier {count|write is|writes are} still waiting',
-  'animation.again': 'Show again',
-  'animation.catchUp': 'Catch up',
   'animation.behind': '{time} behind',
   'animation.behindHint': 'This has already happened. Press End to jump to the present.',
   'animation.sandbox': 'sandbox',

@@ -52,7 +52,6 @@ export const inspector = {
   'inspect.ignored': '효과가 없는 설정(시뮬레이션하지 않거나 철자가 틀림):',
   'inspect.gone': '이 시점에는 존재하지 않습니다.',
   'inspect.dropped': '유실: {reason}',
-  'inspect.recent': '최근',
   'inspect.pods': 'Pod',
   'inspect.namespace': '네임스페이스',
   'inspect.links': '링크',

@@ -55,7 +55,6 @@ export const narration = {
   'say.permit-wait': '{subject}(은/는) {node}에 자리를 예약했고, {plugin}의 바인딩 승인을 기다립니다.',
   'say.pod-running': '{subject}(이/가) 실행 중입니다.',
   'say.pod-running.node': '{pod}(이/가) {node}에서 실행 중입니다.',
-  'say.heal.left': '{said} 남은 문제: {left}',
   'say.lost-lease': '{subject}(이/가) Lease를 갱신하지 못해 종료되었습니다. {why}',
   'say.component-exit': '{subject}(이/가) 종료되어 다시 시작합니다.',
   'say.component-stopped': '{subject}(이/가) 실행되고 있지 않습니다.',
@@ -90,8 +89,5 @@ export const narration = {
   'narrator.problems': '문제 {count}개',
   'narrator.whole': '문장 전체 보기',
   'narrator.dismiss': '확인',
-  'say.rollout': '{name} 롤아웃 중: 새 Pod {count}개 중 {ready}개가 준비되었습니다.',
-  'say.rolloutPaused': '{name} 롤아웃은 재개할 때까지 멈춰 있습니다.',
-  'say.autoscaler': '오토스케일러가 관리 중입니다: {summary} (사용률/목표)',
   'say.outOfMemory': '{subject}의 메모리가 부족해 커널이 컨테이너를 종료했습니다(OOMKilled).',
 };

@@ -27,8 +27,6 @@ export const pictures = {
   'election.waiting': '쓰기 {count}건 대기 중',
   'election.writes': '쓰기가 다시 처리됩니다',
   'election.newWrites': '새 쓰기는 처리됩니다. 이전 {count}건은 아직 대기 중',
-  'animation.again': '다시 보기',
-  'animation.catchUp': '따라잡기',
   'animation.behind': '{time} 전 화면',
   'animation.behindHint': '이미 일어난 일입니다. End 키를 누르면 현재로 이동합니다.',
   'animation.sandbox': '샌드박스',

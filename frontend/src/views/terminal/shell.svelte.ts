@@ -3,6 +3,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { tick } from 'svelte';
 import { inThePresent } from '../../actions/branches';
+import { holding } from '../../actions/holding.svelte';
 import { currentBranch, PREPARED } from '../../state/currentBranch.svelte';
 import { exercise } from '../../state/exercise.svelte';
 import { keepValue, keptValue } from '../../model/kept';
@@ -434,6 +435,7 @@ export class Shell {
     this.kind = 'busy';
     if (begins) [this.host, this.command] = [IN_A_POD.exec(text)?.[1] ?? this.host, text || this.command];
     if (this.command) forgetOutput();
+    if (begins && holding.isAtPresent && text.trim() !== '') holding.resume();
     if (begins && !store.live && text.trim() !== '') void this.branchFor([text, ...this.waiting]);
     else this.send({ type: 'line', text, columns: this.term.cols, language: settings.language });
   }

@@ -73,6 +73,11 @@ class Outages:
         """Why no controller could act at an instant; "" if they could."""
         return next((why for from_ns, why in reversed(self._stalls) if from_ns <= at_ns), "")
 
+    def lasting(self) -> list[OutageRecord]:
+        """Returns what does not work now."""
+        self.update()
+        return [*self._found.values()]
+
     def outlook(self, causes: Sequence[OutageCause]) -> str:
         """Why the cluster cannot replace the Pods that were lost to these causes; "" if it can, or need not."""
         if not any(each.effect in LOSSES or each.kind in _REPLACED for each in causes):

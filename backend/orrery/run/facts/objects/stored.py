@@ -102,6 +102,9 @@ class Objects:
     def all_of(self, resource: Resource) -> list[Stored]:
         return [*self._of.get(resource.key_prefix(), {}).values()]
 
+    def count_of(self, resource: Resource) -> int:
+        return len(self._of.get(resource.key_prefix(), ()))
+
     def _applied(self, event: EtcdApplied) -> None:
         if event.revision <= self._revision:
             return  # another member has applied it already

@@ -49,7 +49,7 @@ class Moments:
 
     def _started(self, event: FlowStarted) -> None:
         if event.kind == "fault":
-            self.log.add("fault", event.id, "", flow=event.flow)
+            self.log.add("fault", event.id, flow=event.flow)
 
     def _sent(self, event: MessageSent) -> None:
         if not event.flow:
@@ -60,7 +60,7 @@ class Moments:
         is_vote = event.protocol == "raft" and "Vote" in event.kind and event.flow in self._flows.by_number
         if is_vote and event.time_ns > self._voted_ns and event.arrives_ns > self.log.end_ns:
             self._voted_ns = event.time_ns
-            self.log.add("vote", event.id, "", flow=event.flow, until_ns=event.arrives_ns)
+            self.log.add("vote", event.id, flow=event.flow, until_ns=event.arrives_ns)
 
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
         if after is not None and after.resource is PODS:

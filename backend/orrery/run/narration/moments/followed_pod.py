@@ -81,9 +81,7 @@ class FollowedPod:
         if is_evicted and self._is_missed(uid):
             self._missed = _Missed(event.flow, owner["uid"], event.time_ns)
         if before is None and (pod := self._take(event, uid, key, node, after.document)):
-            self._store(pod, event, _node_words(node), localized(
-                "etcd stores the new {subject}.", "etcd에 새 {subject}(이/가) 저장됩니다.", subject=pod.subject
-            ))
+            self._store(pod, event, _node_words(node))
         elif before is not None and (pod := self.pod) and pod.uid == uid:
             if node and not node_name_of(before.document):
                 self._bound(pod, event, node)
@@ -96,29 +94,22 @@ class FollowedPod:
         if pod is None or result in pod.told:
             return
         pod.told[result], pod.has_preempted = None, event.preemption is not None
-        for kind, sentence, fields in parts_of(event, self._is_worker):
-            self._add(pod, kind, event, sentence, **fields)
+        for kind, fields in parts_of(event, self._is_worker):
+            self._add(pod, kind, event, **fields)
 
     def sandbox_changed(self, event: SandboxChanged) -> None:
         node = event.source.partition("/")[0]
         if event.state == "ready" and (pod := self._take(event, event.uid, event.pod, node)):
-            self._on_node(pod, "sandbox", event, event.ip, localized(
-                "The runtime creates the Pod's sandbox, with the address {ip}.",
-                "런타임이 Pod의 샌드박스를 만듭니다. 주소는 {ip}입니다.", ip=event.ip,
-            ))
+            self._on_node(pod, "sandbox", event, event.ip)
 
     def container_changed(self, event: ContainerChanged) -> None:
         if (pod := self.pod) is None or pod.uid != event.uid:
             return
         image, name = cut(event.image.rpartition("/")[2], 24), cut(event.container, 24)
         if event.state == "created":
-            self._on_node(pod, "image", event, image, localized(
-                "The image {image} is on the node.", "노드에 이미지 {image}(이/가) 준비됩니다.", image=image
-            ))
+            self._on_node(pod, "image", event, image)
         elif event.state == "running":
-            self._on_node(pod, "container", event, name, localized(
-                "The runtime starts the container {name}.", "런타임이 컨테이너 {name}(을/를) 시작합니다.", name=name
-            ))
+            self._on_node(pod, "container", event, name)
 
     def _take(self, event: TraceEvent, uid: str, key: str, node: str = "", new: Object | None = None) -> _Pod | None:
         """The followed Pod, if it is this one or this one takes its place."""
@@ -137,62 +128,27 @@ class FollowedPod:
         return self.pod
 
     def _bound(self, pod: _Pod, event: EtcdApplied, node: str) -> None:
-        pod.node, name = node, cut(node, 20)
-        self._store(pod, event, _node_words(node), localized(
-            "etcd stores the Pod's node: {node}.", "etcd에 Pod의 노드가 저장됩니다: {node}.", node=name
-        ))
-        self._add(
-            pod,
-            "bound",
-            event,
-            localized(
-                "{subject} is now assigned to {node}.",
-                "{subject}(은/는) 이제 {node}에 속합니다.",
-                subject=pod.subject,
-                node=name,
-            ),
-        )
+        pod.node = node
+        self._store(pod, event, _node_words(node))
+        self._add(pod, "bound", event)
 
     def _reported(self, pod: _Pod, event: EtcdApplied, status: str) -> None:
         is_initializing = status.startswith("Init:") and status[5:6].isdigit()
         if status in ON_ITS_WAY or is_initializing or (status == "Running" and "container" not in pod.told):
             return
-        self._store(
-            pod,
-            event,
-            cut(status, 28),
-            localized(
-                "etcd stores the Pod's status: {status}.",
-                "etcd에 Pod의 상태가 저장됩니다: {status}.",
-                status=cut(status, 28),
-            ),
-            is_last=True,
-        )
+        self._store(pod, event, cut(status, 28), is_last=True)
 
-    def _store(self, pod: _Pod, event: EtcdApplied, label: str, sentence: str, *, is_last: bool = False) -> None:
-        self._add(
-            pod, "stored", event, sentence, source=API, target=ETCD, protocol="etcd", label=label, is_last=is_last
-        )
+    def _store(self, pod: _Pod, event: EtcdApplied, label: str, *, is_last: bool = False) -> None:
+        self._add(pod, "stored", event, source=API, target=ETCD, protocol="etcd", label=label, is_last=is_last)
 
-    def _on_node(self, pod: _Pod, kind: MomentKind, event: TraceEvent, label: str, sentence: str) -> None:
+    def _on_node(self, pod: _Pod, kind: MomentKind, event: TraceEvent, label: str) -> None:
         if kind not in pod.told:
             pod.told[kind], pod.node = None, event.source.partition("/")[0]
-            self._add(
-                pod,
-                kind,
-                event,
-                sentence,
-                label=label,
-                source=f"{pod.node}/kubelet",
-                target=event.source,
-                protocol="cri",
-            )
+            self._add(pod, kind, event, label=label, source=f"{pod.node}/kubelet", target=event.source, protocol="cri")
 
-    def _add(self, pod: _Pod, kind: MomentKind, event: TraceEvent, sentence: str, **fields: Any) -> None:
+    def _add(self, pod: _Pod, kind: MomentKind, event: TraceEvent, **fields: Any) -> None:
         pod.last_ns = event.time_ns
-        self._log.add(
-            kind, event.id, sentence, flow=pod.flow, pod=pod.uid, subject=pod.subject, **{"node": pod.node, **fields}
-        )
+        self._log.add(kind, event.id, flow=pod.flow, pod=pod.uid, subject=pod.subject, **{"node": pod.node, **fields})
         if fields.get("is_last"):
             self.pod = None
 

@@ -1,6 +1,7 @@
 """The latest moments, each with its span of virtual time."""
 
 from collections import Counter, deque
+from itertools import takewhile
 from typing import Any
 
 from orrery.kernel import Kernel
@@ -33,9 +34,12 @@ class MomentLog:
         """The end of the latest span."""
         return self._kept[-1].to_ns if self._kept else 0
 
+    def since(self, from_ns: int) -> list[MomentRecord]:
+        """Returns the moments that begin at or after an instant, oldest first."""
+        return [*takewhile(lambda each: each.from_ns >= from_ns, reversed(self._kept))][::-1]
+
     def add(
-        self, kind: MomentKind, event: int, sentence: str, *, flow: int, label: str = "", until_ns: int = 0,
-        **fields: Any,
+        self, kind: MomentKind, event: int, *, flow: int, label: str = "", until_ns: int = 0, **fields: Any
     ) -> None:
         """`until_ns`: the end of its span, for something that takes virtual time."""
         if self._counts[flow] >= MOST_OF_A_FLOW:
@@ -45,7 +49,7 @@ class MomentLog:
         moment = MomentRecord(**{
             "id": f"moment/{from_ns}", "kind": kind, "flow": flow, "event": event, "time_ns": now_ns,
             "from_ns": from_ns, "to_ns": max(until_ns, from_ns + SPAN_NS), "ms": DURATIONS_MS[kind],
-            "sentence": localize(sentence), "label": localize(label), **fields,
+            "label": localize(label), **fields,
         })
         self.count += 1
         self._counts[flow] += 1

@@ -11,7 +11,7 @@ from orrery.run.facts.messages.hops import API, CLIENT, ETCD, UPKEEP, Hop
 from orrery.run.facts.objects.stored import Stored
 from orrery.run.narration.moments.followed_pod import LONGEST_NAME, FollowedPod
 from orrery.run.narration.moments.log import MomentLog
-from orrery.run.words.names import component_name, cut, pod_name, role_of
+from orrery.run.words.names import cut, pod_name
 from orrery.run.words.states import CREATED, DELETED
 
 KINDS_KEPT = 300
@@ -52,7 +52,7 @@ class MessageMoments:
             fields["subject"] = _created(event)
         if source == CLIENT:
             self._awaits_write = flow
-        self._log.add("message", hop.event, _sentence(hop), flow=pod.flow if pod and is_about_pod else flow, **fields)
+        self._log.add("message", hop.event, flow=pod.flow if pod and is_about_pod else flow, **fields)
 
     def stored(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
         """What a person has asked for. A new Pod has moments of its own."""
@@ -70,15 +70,8 @@ class MessageMoments:
             label = "Terminating"
         else:
             label = DELETED if after is None else localized("changed", "수정됨")
-        sentence = localized(
-            "etcd records the write: {subject}, {label}.",
-            "etcd에 쓰기가 기록됩니다: {subject}, {label}.",
-            subject=subject,
-            label=label,
-        )
         self._log.add(
-            "stored", event.id, sentence, flow=event.flow, source=API, target=ETCD, protocol="etcd", subject=subject,
-            label=label,
+            "stored", event.id, flow=event.flow, source=API, target=ETCD, protocol="etcd", subject=subject, label=label
         )
 
     def _is_first(self, *kind: object) -> bool:
@@ -119,33 +112,3 @@ def _created(event: MessageSent) -> str:
         return resource.kind
     name = metadata.get("name") or pod_name(f"{metadata.get('generateName', '')}xxxxx").removesuffix("-xxxxx")
     return f"{resource.kind} {cut(str(name), LONGEST_NAME)}"
-
-
-def _sentence(hop: Hop) -> str:
-    _, source, target, label = hop.key
-    if hop.is_lost:
-        return localized(
-            "A message from {who} to {whom} does not arrive ({label}).",
-            "{who}에서 {whom}(으로/로) 가는 메시지가 도착하지 않습니다({label}).",
-            who=_name(source), whom=_name(target), label=label,
-        )
-    if hop.protocol == "cri":
-        return localized(
-            "{who} tells the runtime to stop a container.", "{who}(이/가) 런타임에 컨테이너 중지를 요청합니다.",
-            who=_name(source),
-        )
-    if hop.protocol == "watch":
-        return localized(
-            "{who} learns about the {kind} through its watch.",
-            "{who}(이/가) watch로 {kind} 변경을 알게 됩니다.",
-            who=_name(target),
-            kind=label.removeprefix("watch: "),
-        )
-    if source == API:
-        return localized("The API server responds: {label}.", "API 서버가 응답합니다: {label}.", label=label)
-    return localized("{who} calls the API server: {label}.", "{who}(이/가) API 서버에 보냅니다: {label}.",
-                     who=_name(source), label=label)
-
-
-def _name(role: str) -> str:
-    return component_name(role) if "/" in role else role_of(role)

@@ -38,6 +38,7 @@ class Harm(NamedTuple):
     downtimes: tuple[Downtime, ...]
     causes: tuple[OutageCause, ...]
     span_ns: int | None
+    subject: str = ""  # of the title of an outage
 
     @property
     def is_outage(self) -> bool:
@@ -78,7 +79,7 @@ def harm_of(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm | 
             names=_roots(left, services),
         )
         harm = harm._replace(texts=(*harm.texts, with_causes(still, ())))
-    return harm._replace(tone="bad" if span_ns is None else "wait", downtimes=(*worst.period,))
+    return harm._replace(tone="bad" if span_ns is None else "wait", downtimes=(*worst.period,), subject=subject)
 
 
 def _partial(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm:

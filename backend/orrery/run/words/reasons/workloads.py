@@ -6,7 +6,7 @@ from orrery.kernel import localized
 from orrery.run.words.names import cut, pod_name
 from orrery.run.words.reasons.parts import clock, quoted
 
-_DELETED_FIRST: dict[reasons.DeletionRule, str] = {
+DELETED_FIRST: dict[reasons.DeletionRule, str] = {
     "unscheduled": localized("Pods without a node go first", "노드가 없는 Pod부터 삭제합니다"),
     "not-running": localized("Pods that are not running go first", "실행 중이 아닌 Pod부터 삭제합니다"),
     "not-ready": localized("Pods that are not ready go first", "준비되지 않은 Pod부터 삭제합니다"),
@@ -53,7 +53,7 @@ def of_workload(reason: reasons.WorkloadReason, name: str) -> str:
             return localized(
                 "the controller wanted {wanted} and found {found}, and {rule}",
                 "컨트롤러가 원하는 것은 {wanted}인데 {found}개가 있었고, 이때는 {rule}",
-                wanted=has_pods(wanted), found=found, rule=_DELETED_FIRST[rule],
+                wanted=has_pods(wanted), found=found, rule=DELETED_FIRST[rule],
             )
         case reasons.TemplateChanged():
             return localized("the Pod template had changed", "Pod 템플릿이 바뀌었기 때문입니다")

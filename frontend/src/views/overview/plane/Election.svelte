@@ -73,7 +73,7 @@
   >
     <div class="aligned gap-8">
       <Icon name="etcd" tone="green" />
-      <b class="grow leading-tight keep-words" role="status">{t('election.title', { sentence })}</b>
+      <b class="grow leading-tight keep-words">{t('election.title', { sentence })}</b>
       <IconButton icon="cross" label={t('toast.close')} onclick={() => (isOpen = false)} />
     </div>
     <MemberRing {members} />

@@ -1,0 +1,184 @@
+"""The general story of a command: who changed what, who reacted, and how it ended."""
+
+from collections.abc import Iterator, Mapping
+
+from orrery.kernel import SECOND, localized
+from orrery.machinery.objects import Object, dig, is_deleting
+from orrery.run.diagnosis.chains.following import chain_of
+from orrery.run.diagnosis.remarks import with_remark
+from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
+from orrery.run.narration.stories.obstacles import answer_of
+from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.reactions import SETTLES_NS, StoryReactions
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.teller import BLOCKED, DONE, STORED
+from orrery.run.narration.stories.wording import as_sentence, both, fitting, short
+from orrery.run.words.names import cut
+
+CLEANS_UP_NS = 60 * SECOND
+_BOOKKEEPING = ("status", "resourceVersion", "generation", "managedFields")
+_WATCHED = localized(
+    "The API server only stores objects. Other components watch it, and react to what concerns them.",
+    "API 서버는 오브젝트를 저장할 뿐이고, 다른 컴포넌트가 이를 지켜보다가 자기 일에 반응합니다.",
+)
+# What an object of a kind means, when it is created or changed.
+_MEANINGS = {
+    "Service": localized(
+        "A Service is one stable address for all ready Pods that match its selector.",
+        "Service는 셀렉터에 맞는 준비된 Pod 전체를 가리키는 고정 주소입니다.",
+    ),
+    "ConfigMap": localized(
+        "Environment variables keep their old values until a Pod restarts; mounted files follow later.",
+        "환경 변수는 Pod가 재시작될 때까지 이전 값을 유지하고, 마운트된 파일은 조금 뒤에 바뀝니다.",
+    ),
+    "NetworkPolicy": localized(
+        "The Pods that a policy selects only get the traffic that some policy allows.",
+        "정책에 선택된 Pod는 어떤 정책이든 허용한 트래픽만 주고받습니다.",
+    ),
+    "PodDisruptionBudget": localized(
+        "A budget limits evictions, such as those of a drain. It does not protect against crashes.",
+        "예산은 드레인 같은 축출을 제한할 뿐, 장애를 막아 주지는 않습니다.",
+    ),
+    "ResourceQuota": localized(
+        "The API server checks a quota when something is created, so existing Pods stay.",
+        "쿼터는 API 서버가 생성 시점에 검사하므로 기존 Pod는 그대로 남습니다.",
+    ),
+}
+
+
+class ChangeTeller(CommandTeller):
+    def __init__(self, sources: StorySources, story: LiveStory, command: PersonCommand) -> None:
+        super().__init__(sources, story, command)
+        self._reactions = StoryReactions(self)
+
+    def take(self, write: PersonWrite) -> None:
+        """Workloads are followed only if their Pods react."""
+
+    def opening(self) -> tuple[str, StepText]:
+        write, subject = self.writes[0], self.subject()
+        sentence: str
+        if write.before is None:
+            title, sentence = (
+                localized("Create {subject}", "{subject} 생성", subject=subject),
+                localized(
+                    "The API server checks the request and stores {subject} in etcd.",
+                    "API 서버가 요청을 검사해 {subject}(을/를) etcd에 저장합니다.",
+                    subject=subject,
+                ),
+            )
+        elif write.is_deletion:
+            title = localized("Delete {subject}", "{subject} 삭제", subject=subject)
+            sentence = (
+                localized(
+                    "The API server removes {subject} from etcd.",
+                    "API 서버가 {subject}(을/를) etcd에서 지웁니다.",
+                    subject=subject,
+                )
+                if write.after is None
+                else localized(
+                    "The API server marks {subject} for deletion. It stays until its clean-up is finished.",
+                    "API 서버가 {subject}(을/를) 삭제 대상으로 표시합니다. 정리가 끝날 때까지는 남아 있습니다.",
+                    subject=subject,
+                )
+            )
+        else:
+            title = localized("Change {subject}", "{subject} 변경", subject=subject)
+            sentence = _of_node(write) or localized(
+                "The API server stores a change to {subject}: {fields}.",
+                "API 서버가 {subject}의 변경을 저장합니다: {fields}.",
+                subject=subject, fields=cut(", ".join(_changed(write.before, write.after, "")) or "metadata", 50),
+            )
+        about = [_address(each) for each in self.writes]
+        meaning = "" if write.is_deletion else _MEANINGS.get(write.kind, "")
+        return title, StepText("opening", STORED, sentence, meaning or _WATCHED, about=about)
+
+    def advance(self) -> None:
+        self._reactions.tell()
+        if (
+            not self._reactions.are_over
+            or self.sources.now_ns - self.command.last_ns < SETTLES_NS
+            or not self.is_over()
+        ):
+            return
+        write = self.writes[0]
+        now = self.sources.objects.get(write.stored.resource, write.stored.namespace, write.stored.name)
+        if now is None:
+            gone = localized("{subject} is gone.", "{subject}(이/가) 사라졌습니다.", subject=self.subject())
+            if self.has_recovered():
+                self.conclude(DONE, both(gone, self.recovery() or self._effect()))
+        elif self.has_recovered():
+            self._conclude(now.document)
+
+    def look_back(self) -> None:
+        super().look_back()
+        self._reactions.tell()
+
+    def _effect(self) -> str:
+        if self.workloads:
+            return localized("The Pods that it affected have settled.", "영향을 받은 Pod는 안정되었습니다.")
+        return localized("No Pod had to be started or stopped.", "시작하거나 종료해야 하는 Pod는 없었습니다.")
+
+    def _conclude(self, document: Object) -> None:
+        inquiry, about = self.sources.inquire(), [_address(self.writes[0])]
+        chain = with_remark(inquiry, document, chain_of(inquiry, document))
+        known = [each for each in chain if each.outlook != "unknown" and not each.is_implied]
+        state = fitting(*(as_sentence(each.text) for each in known[:1]), "")
+        background = answer_of(chain) if known else ""
+        if not is_deleting(document):
+            done = state or localized("The change is in effect.", "변경이 적용되었습니다.")
+            self.conclude(DONE, both(done, self.recovery() or self._effect()), background, about)
+        elif chain[-1].outlook == "blocked" or self.story.quiet_ns > CLEANS_UP_NS:
+            self.story.block(
+                StepText("held", BLOCKED, state or self.story.steps[0].text.sentence, background, "wait", about)
+            )
+
+
+def _address(write: PersonWrite) -> str:
+    return f"host:{write.stored.name}" if write.kind == "Node" else f"object:{write.stored.id}"
+
+
+def _of_node(write: PersonWrite) -> str:
+    """Returns what a cordon or a taint means; "" for other changes."""
+    node = short(write.stored.name)
+    was, now = (dig(each, "spec", "unschedulable", default=False) for each in (write.before, write.after))
+    if write.kind == "Node" and was != now:
+        return (
+            localized(
+                "{node} is cordoned, so the scheduler gives it no new Pods. Its running Pods stay.",
+                "{node}(이/가) 코든되어 스케줄러가 새 Pod를 주지 않습니다. 실행 중인 Pod는 남습니다.",
+                node=node,
+            )
+            if now
+            else localized(
+                "{node} is uncordoned, so it can get new Pods again. Running Pods do not move there.",
+                "{node}(이/가) 언코든되어 다시 새 Pod를 받을 수 있습니다. 실행 중인 Pod가 옮겨 오지는 않습니다.",
+                node=node,
+            )
+        )
+    had, has = (dig(each, "spec", "taints", default=()) for each in (write.before, write.after))
+    taint = next((each for each in has if each not in had), None) if write.kind == "Node" else None
+    if taint is None:
+        return ""
+    form = (
+        localized(
+            "{node} gets the taint {key}, which drives out all Pods that do not tolerate it.",
+            "{node}에 {key} 테인트가 붙어, 이를 용인하지 않는 Pod는 모두 축출됩니다.",
+        )
+        if taint.get("effect") == "NoExecute"
+        else localized(
+            "{node} gets the taint {key}, so new Pods avoid it unless they tolerate that.",
+            "{node}에 {key} 테인트가 붙어, 이를 용인하지 않는 새 Pod는 이 노드를 피합니다.",
+        )
+    )
+    return form.filled({"node": node, "key": short(str(taint.get("key")))})
+
+
+def _changed(before: object, after: object, path: str) -> Iterator[str]:
+    """Yields the paths of the fields that differ, two levels deep."""
+    if isinstance(before, Mapping) and isinstance(after, Mapping) and "." not in path:
+        for key in dict.fromkeys((*before, *after)):
+            if key not in _BOOKKEEPING:
+                yield from _changed(before.get(key), after.get(key), f"{path}.{key}" if path else key)
+    elif before != after and path != "metadata.annotations":
+        yield path

@@ -1,0 +1,287 @@
+"""The program in a container crashes, hangs or leaks memory."""
+
+from orrery.kernel import SECOND, TraceEvent, localized
+from orrery.machinery.objects import Object, dig, pod_is_active, pod_is_ready, uid_of
+from orrery.machinery.resources import PODS
+from orrery.node.events import ContainerChanged, ProbeResult
+from orrery.node.kubelet.reasons import RestartBackOff
+from orrery.run.facts.workloads.status import container_of
+from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.teller import BLOCKED, RECOVERED
+from orrery.run.narration.stories.wording import both, called, duration, short
+from orrery.run.narration.stories.workload import workloads_of
+from orrery.run.words import settings
+
+LOOP, HANG, LEAK = "crash-loop", "hang-container", "leak-memory"
+SETTLES_NS = SECOND  # until the stored status follows the container
+_TITLES = {HANG: localized("Hung", "응답 없음"), LEAK: localized("Leaking", "메모리 누수")}
+_BACK_OFF = localized("Back-off", "백오프")
+
+
+def _pod_of(sources: StorySources, fault: InjectedFault) -> Object | None:
+    stored = sources.objects.get(PODS, *fault.subject.split("/")[:2])
+    return stored.document if stored is not None else None
+
+
+class ContainerTeller(InjectionTeller):
+    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+        super().__init__(sources, story, fault)
+        pod = _pod_of(sources, fault) or {}
+        self._uid, self._name, self._container = uid_of(pod), called(pod), fault.subject.split("/")[2]
+        self._spec = container_of(pod, self._container)
+        self._about = [f"pod:{self._uid}"]
+        self._restarted_ns: int | None = None
+        self._owners = workloads_of(sources.objects, [pod])
+
+    @classmethod
+    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+        return fault.hits_container and not fault.is_repair and _pod_of(sources, fault) is not None
+
+    def _tell(self, key: str, title: str, sentence: str, background: str = "") -> None:
+        self.story.tell(StepText(key, title, sentence, background, "wait", self._about))
+
+    def on_event(self, event: TraceEvent) -> None:
+        super().on_event(event)
+        if not isinstance(event, ContainerChanged | ProbeResult) or self.story.state == "done":
+            return
+        if (event.uid, event.container) != (self._uid, self._container):
+            return
+        if isinstance(event, ProbeResult):
+            if not event.success and self.fault.name == HANG and self._restarted_ns is None:
+                self._probe_failed(event.probe)
+        elif event.state == "exited" and event.reason == "OOMKilled":
+            self._tell(
+                "killed", "OOMKilled",
+                localized(
+                    "The container has used up the memory that it may have, so the Linux kernel kills it.",
+                    "컨테이너가 쓸 수 있는 메모리를 다 써서 리눅스 커널이 강제 종료합니다.",
+                ),
+                localized(
+                    "A container that exceeds its CPU limit is only slowed down, but memory cannot be taken back.",
+                    "CPU는 한도를 넘으면 느려질 뿐이지만, 메모리는 돌려받을 수 없습니다.",
+                ),
+            )
+        elif event.state == "running":
+            self._restarted_ns = event.time_ns
+            self._tell(
+                "restarted", localized("Restarted", "재시작"),
+                localized(
+                    "The kubelet restarts the container in the same Pod. It needs no scheduler or controller for that.",
+                    "kubelet이 같은 Pod에서 컨테이너를 다시 시작합니다. 스케줄러나 컨트롤러는 필요하지 않습니다.",
+                ),
+                localized(
+                    "The Pod keeps its name, its node and its address.", "Pod의 이름과 노드, 주소는 그대로입니다."
+                ),
+            )
+
+    def _probe_failed(self, probe: str) -> None:
+        setting = localized(
+            "A probe is a regular check by the kubelet. It has to fail several times in a row ({setting}).",
+            "프로브는 kubelet이 주기적으로 하는 검사이며, 여러 번 연속으로 실패해야 합니다({setting}).",
+            setting=settings.probe(self._spec, probe, passes=False),
+        )
+        if probe == "readiness":
+            self._tell(
+                probe, localized("Not ready", "준비 안 됨"),
+                localized(
+                    "The readiness probe gets no answer, so the Pod stops receiving requests. That does not restart "
+                    "it.",
+                    "readiness 프로브에 응답이 없어 Pod가 요청을 받지 않게 됩니다. 이것만으로는 재시작되지 않습니다.",
+                ),
+                setting,
+            )
+        else:
+            self._tell(
+                probe, localized("Not alive", "활성 검사 실패"),
+                localized(
+                    "The {probe} probe gets no answer, so the kubelet stops the container, by force after its grace "
+                    "period.",
+                    "{probe} 프로브에 응답이 없어 kubelet이 컨테이너를 종료합니다. 유예 시간이 지나면 강제로 "
+                    "종료합니다.", probe=probe,
+                ),
+                setting,
+            )
+
+    def advance(self) -> None:
+        if not self.story.steps:
+            self._open()
+            return
+        pod = _pod_of(self.sources, self.fault)
+        if pod is None or uid_of(pod) != self._uid or not pod_is_active(pod):
+            self._after_its_end(pod)
+            return
+        inquiry, now_ns = self.sources.inquire(), self.sources.now_ns
+        lasts = self.fault.name != "crash-container" and inquiry.has_fault(
+            pod, self._container, self.fault.name, now_ns
+        )
+        back_off = inquiry.report(pod, RestartBackOff)
+        if back_off is not None and self.story.state == "running":
+            self._back_off(back_off.reason)
+        elif lasts and self.fault.name == HANG:
+            self._hang()
+        elif lasts and self.fault.name == LEAK and not self.story.has("killed"):
+            self._leak(inquiry.memory_mib(pod).get(self._container))
+        elif pod_is_ready(pod) and not (lasts and self.fault.name == LOOP) and self._has_settled():
+            self._conclude(lasts)
+        elif not lasts and self.story.quiet_ns > 30 * SECOND:
+            self.workloads = self._owners
+            self.tell_obstacle()
+
+    def _open(self) -> None:
+        outage = self.outage()
+        means = (
+            localized(
+                "Its process still exists, so Kubernetes notices nothing yet.",
+                "프로세스는 살아 있어 쿠버네티스는 아직 모릅니다.",
+            )
+            if self.fault.name == HANG
+            else ""
+        )
+        harm = localized("{statement}.", statement=outage.title) if outage is not None else ""
+        title = _TITLES.get(self.fault.name, localized("Crashed", "비정상 종료"))
+        sentence = both(both(self.fault.sentence, harm), means)
+        self.story.tell(StepText("outage" if harm else "opening", title, sentence, tone="bad", about=self._about))
+
+    def _has_settled(self) -> bool:
+        is_told = self._restarted_ns is not None or self.fault.name != "crash-container"
+        return is_told and self.sources.now_ns - (self._restarted_ns or 0) >= SETTLES_NS and self.harm() is None
+
+    def _back_off(self, reason: RestartBackOff) -> None:
+        if self.fault.name != LOOP:
+            self._tell(
+                "back-off", _BACK_OFF,
+                localized(
+                    "The container has crashed before, so the kubelet waits {time} before it restarts it.",
+                    "컨테이너가 전에도 종료된 적이 있어 kubelet이 {time} 기다린 뒤 다시 시작합니다.",
+                    time=duration(round(reason.back_off_s * SECOND)),
+                ),
+            )
+            return
+        self.story.block(
+            StepText(
+                "loop", "CrashLoopBackOff",
+                localized(
+                    "It crashes again and again, so the kubelet waits twice as long before each restart, up to 5 "
+                    "minutes.",
+                    "계속 비정상 종료되므로 kubelet이 재시작 전 대기 시간을 두 배씩, 최대 5분까지 늘립니다.",
+                ),
+                localized(
+                    "The Pod still exists, so no controller replaces it. It stays like this until the program is "
+                    "fixed.",
+                    "Pod 자체는 남아 있어 컨트롤러가 대체하지 않습니다. 프로그램을 고칠 때까지 이 상태가 이어집니다.",
+                ),
+                "bad", self._about,
+            )
+        )
+
+    def _hang(self) -> None:
+        """A probe that has not failed by its deadline, such as one that only opens a port, will not fail."""
+        if self.story.has("liveness", "startup"):
+            return
+        probes = (self._spec.get(name) for name in ("readinessProbe", "livenessProbe"))
+        seconds = max(
+            (
+                each.get("failureThreshold", 3) * (each.get("periodSeconds", 10) + each.get("timeoutSeconds", 1))
+                + each.get("initialDelaySeconds", 0)
+                for each in probes
+                if each
+            ),
+            default=0,
+        )
+        has_liveness = "livenessProbe" in self._spec
+        is_known = self.story.has("readiness") and not has_liveness
+        if self.story.quiet_ns < SETTLES_NS or (
+            not is_known and self.sources.now_ns - self.story.began_ns < (seconds + 2) * SECOND
+        ):
+            return
+        sentence = (
+            localized(
+                "Its liveness probe still passes, so nothing restarts {pod}. It hangs until you repair or delete it.",
+                "liveness 프로브는 여전히 통과하므로 {pod}(은/는) 재시작되지 않습니다. 복구하거나 삭제해야 합니다.",
+                pod=self._name,
+            )
+            if has_liveness
+            else localized(
+                "{pod} has no liveness probe, so nothing restarts it. It hangs until you repair or delete it.",
+                "{pod}에는 liveness 프로브가 없어 재시작되지 않습니다. 복구하거나 삭제해야 합니다.",
+                pod=self._name,
+            )
+        )
+        harm = self.harm()
+        self.story.block(StepText("hangs", BLOCKED, sentence, harm.texts[0] if harm else "", "bad", self._about))
+
+    def _leak(self, used_mib: int | None) -> None:
+        if self.story.quiet_ns < SETTLES_NS and not self.story.has("grows"):
+            return
+        limit = dig(self._spec, "resources", "limits", "memory")
+        sentence = (
+            localized(
+                "Nothing steps in while the container stays below its memory limit of {limit}.",
+                "컨테이너가 메모리 한도 {limit} 아래에 있는 동안에는 아무도 개입하지 않습니다.",
+                limit=short(str(limit)),
+            )
+            if limit
+            else localized(
+                "The container has no memory limit, so it can grow until its node runs short.",
+                "컨테이너에 메모리 한도가 없어 노드의 메모리가 부족해질 때까지 늘어납니다.",
+            )
+        )
+        used = localized("It uses {used} MiB.", "현재 {used} MiB입니다.", used=used_mib) if used_mib else ""
+        self._tell("grows", localized("Growing", "증가"), both(sentence, used))
+
+    def _after_its_end(self, pod: Object | None) -> None:
+        if dig(pod, "status", "reason") == "Evicted":
+            self._tell(
+                "evicted", localized("Evicted", "축출"),
+                localized(
+                    "The node runs short of memory, so its kubelet evicts {pod} to protect the others.",
+                    "노드의 메모리가 부족해져, kubelet이 다른 Pod를 보호하려고 {pod}(을/를) 축출합니다.",
+                    pod=self._name,
+                ),
+            )
+        self.workloads = [each for each in self._owners if each.kind != "Pod"]
+        for each in self.workloads:
+            each.refresh()
+        if not any(not each.is_gone for each in self.workloads):
+            self.story.end(
+                StepText(
+                    "result", localized("Not replaced", "대체 없음"),
+                    localized(
+                        "{pod} has ended for good, and no controller replaces it.",
+                        "{pod}(이/가) 완전히 끝났고, 이를 대체할 컨트롤러는 없습니다.",
+                        pod=self._name,
+                    ),
+                    tone="bad", about=self._about,
+                )
+            )
+        elif self.is_over():
+            self.conclude(
+                RECOVERED,
+                both(
+                    localized(
+                        "{pod} has ended, and {name} has all the Pods that it wants again.",
+                        "{pod}(은/는) 끝났고, {name}(은/는) 필요한 Pod를 다시 모두 갖췄습니다.",
+                        pod=self._name, name=self.workloads[0].name,
+                    ),
+                    self.recovery(),
+                ),
+            )
+
+    def _conclude(self, lasts: bool) -> None:
+        sentence = localized(
+            "{pod} is ready again after {time}.",
+            "{pod}(이/가) {time} 만에 다시 준비되었습니다.",
+            pod=self._name, time=self.took,
+        )
+        more = (
+            localized("The leak is not fixed, so this will repeat.", "누수는 그대로여서 같은 일이 반복됩니다.")
+            if lasts
+            else ""
+        )
+        self.conclude(RECOVERED, both(sentence, more or self.recovery()), about=self._about)
+
+    def look_back(self) -> None:
+        """Another round of the same fault does not replace the result."""

@@ -1,0 +1,184 @@
+"""Somebody creates a Pod, or a workload that creates Pods."""
+
+from orrery.controllers.common.reports import has_pods
+from orrery.kernel import TraceEvent, localized
+from orrery.machinery.objects import Object, dig, node_name_of, uid_of
+from orrery.node.events import ContainerChanged, SandboxChanged
+from orrery.run.narration.stories.commands import PersonWrite
+from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import StepText
+from orrery.run.narration.stories.teller import DONE, STORED
+from orrery.run.narration.stories.wording import names, pod_addresses, short
+from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
+
+_RUNNING = localized("Running", "실행 중")
+_ON_ETCD = localized(
+    "etcd is the cluster's database. Only the API server talks to it.",
+    "etcd는 클러스터의 데이터베이스이며, API 서버만 etcd와 통신합니다.",
+)
+_CREATES = {
+    "Deployment": localized(
+        "The Deployment controller creates a ReplicaSet. That wants {pods} and sees none, so it creates them.",
+        "Deployment 컨트롤러가 ReplicaSet을 만듭니다. ReplicaSet은 {pods}가 필요한데 하나도 없어 새로 만듭니다.",
+    ),
+    "StatefulSet": localized(
+        "The StatefulSet wants {pods}. Its controller creates them with fixed names, numbered from 0.",
+        "StatefulSet에는 {pods}가 필요합니다. 컨트롤러가 0번부터 고정된 이름으로 만듭니다.",
+    ),
+    "DaemonSet": localized(
+        "The DaemonSet controller creates one Pod for each node that qualifies.",
+        "DaemonSet 컨트롤러가 조건에 맞는 노드마다 Pod를 하나씩 만듭니다.",
+    ),
+    "Job": localized(
+        "The Job controller sees work that is not done yet, so it creates {pods} to do it.",
+        "Job 컨트롤러가 아직 끝나지 않은 작업을 보고, 이를 수행할 {pods}를 만듭니다.",
+    ),
+}
+_COUNTS = localized(
+    "Its controller wants {pods} and sees none, so it creates them.",
+    "컨트롤러가 {pods}를 원하는데 하나도 없어 새로 만듭니다.",
+)
+
+
+class CreationTeller(CommandTeller):
+    @classmethod
+    def takes(cls, sources: StorySources, write: PersonWrite) -> bool:
+        return write.before is None and write.kind in ("Pod", *OWNERS)
+
+    def opening(self) -> tuple[str, StepText]:
+        first = self.writes[0]
+        self.placement.is_subject = first.kind in ("Pod", "Deployment")
+        if self.command.count > 1:
+            sentence = localized(
+                "The API server checks {subject}, and stores them in etcd. Nothing runs yet.",
+                "API 서버가 {subject}(을/를) 검사해 etcd에 저장합니다. 아직 실행되는 것은 없습니다.",
+                subject=self.subject(),
+            )
+        elif first.kind != "Pod":
+            sentence = localized(
+                "The API server checks the request and stores {subject} in etcd. It has no Pods yet.",
+                "API 서버가 요청을 검사해 {subject}(을/를) etcd에 저장합니다. 아직 Pod는 없습니다.",
+                subject=self.subject(),
+            )
+        elif node := node_name_of(first.stored.document):
+            sentence = localized(
+                "The API server stores the Pod in etcd. It already names {node}, so it bypasses the scheduler.",
+                "API 서버가 Pod를 etcd에 저장합니다. 이미 {node}(이/가) 지정되어 스케줄러를 거치지 않습니다.",
+                node=short(node),
+            )
+            self.placement.followed = uid_of(first.stored.document)
+        else:
+            sentence = localized(
+                "The API server checks the request and stores the Pod in etcd. It has no node yet.",
+                "API 서버가 요청을 검사해 Pod를 etcd에 저장합니다. 아직 노드는 없습니다.",
+            )
+        title = localized("Create {subject}", "{subject} 생성", subject=self.subject())
+        return title, StepText("opening", STORED, sentence, _ON_ETCD, about=[each.address for each in self.workloads])
+
+    def is_about(self, uid: str) -> bool:
+        return [each.uid for each in self.workloads] == [uid]
+
+    def is_settled(self, workload: FollowedWorkload) -> bool:
+        return workload.is_finished if workload.kind == "Job" else workload.is_complete
+
+    def on_event(self, event: TraceEvent) -> None:
+        super().on_event(event)
+        if not isinstance(event, SandboxChanged | ContainerChanged) or event.uid != self.placement.followed:
+            return
+        if isinstance(event, SandboxChanged) and event.state == "ready" and self.story.state == "running":
+            self.story.tell(_start(event), is_open=True)
+        elif event.state == "running":
+            self.story.close()
+
+    def advance(self) -> None:
+        if self.end_if_deleted():
+            return
+        first = next((each for each in self.workloads if each.pods), self.workloads[0])
+        if first.kind != "Pod" and first.pods and not self.story.has("pods"):
+            sentence = _CREATES.get(first.kind, _COUNTS).filled({"pods": has_pods(first.wanted)})
+            self.story.tell(StepText("pods", localized("Pods created", "Pod 생성"), sentence, about=[first.address]))
+        pods = [pod for each in self.workloads for pod in each.pods]
+        followed = next((pod for pod in pods if uid_of(pod) == self.placement.followed), None)
+        if followed is not None and node_name_of(followed) and self.story.has("filter"):
+            self._bound(followed)
+        elif not self.placement.is_subject and nodes_of(pods):
+            self._placed(first, pods)
+        if self.is_over():
+            self._conclude(first)
+
+    def _bound(self, pod: Object) -> None:
+        if self.story.has("bind"):
+            return
+        sentence = localized(
+            "The scheduler tells the API server its choice. It never contacts the worker.",
+            "스케줄러는 선택을 API 서버에만 알립니다. 워커에는 직접 연락하지 않습니다.",
+        )
+        background = localized(
+            "This is called binding: the Pod's entry in etcd gets the name of its node.",
+            "이를 바인딩이라고 합니다. etcd에 있는 Pod에 노드 이름이 기록됩니다.",
+        )
+        about = [*pod_addresses([pod]), f"host:{node_name_of(pod)}"]
+        self.story.tell(StepText("bind", localized("Bind", "바인딩"), sentence, background, about=about))
+
+    def _placed(self, first: FollowedWorkload, pods: list[Object]) -> None:
+        self.story.tell(placed(pods))
+        is_ordered = dig(first.document, "spec", "podManagementPolicy") == "OrderedReady"
+        if is_ordered and 0 < len(first.ready) < first.wanted:
+            sentence = localized(
+                "Each Pod is created only when the one before it is ready: {ready} of {wanted} so far.",
+                "앞의 Pod가 준비되어야 다음 Pod를 만듭니다. 지금까지 {wanted}개 중 {ready}개입니다.",
+                ready=len(first.ready), wanted=first.wanted,
+            )
+            title = localized("In order", "순서대로")
+            self.story.tell(
+                StepText("order", title, sentence, "podManagementPolicy=OrderedReady", about=[first.address])
+            )
+
+    def _conclude(self, first: FollowedWorkload) -> None:
+        if len(self.workloads) == 1 and first.is_finished:
+            self.conclude(
+                DONE,
+                localized(
+                    "{name} has completed its work after {time}, so nothing is restarted.",
+                    "{name}(이/가) {time} 만에 작업을 마쳤으므로 다시 시작되지 않습니다.",
+                    name=first.name, time=self.took,
+                ),
+            )
+        elif len(self.workloads) == 1 and first.kind == "Pod":
+            self.conclude(
+                _RUNNING,
+                localized(
+                    "The kubelet reports back: {name} is running on {node}, after {time}.",
+                    "kubelet이 보고합니다. {name}(이/가) {time} 만에 {node}에서 실행 중입니다.",
+                    name=first.name, node=names(nodes_of(first.pods)), time=self.took,
+                ),
+            )
+        else:
+            self.conclude_ready(_RUNNING)
+
+
+def placed(pods: list[Object]) -> StepText:
+    """Returns the one step about scheduling in a story that has another subject."""
+    sentence = localized(
+        "The scheduler picks {nodes}, where the kubelet starts the containers.",
+        "스케줄러가 {nodes}(을/를) 고르고, 그곳의 kubelet이 컨테이너를 시작합니다.",
+        nodes=names(nodes_of(pods)),
+    )
+    return StepText("placed", localized("Placed", "배치"), sentence, about=pod_addresses(pods))
+
+
+def _start(event: SandboxChanged) -> StepText:
+    node = event.source.partition("/")[0]
+    sentence = localized(
+        "The kubelet on {node} sees its new Pod, and has the container runtime start it.",
+        "{node}의 kubelet이 새 Pod를 발견하고 컨테이너 런타임에 실행을 맡깁니다.",
+        node=short(node),
+    )
+    background = localized(
+        "The runtime gives the Pod an address, and pulls the image unless the node already has it.",
+        "런타임은 Pod에 주소를 주고, 노드에 이미지가 없으면 내려받습니다.",
+    )
+    return StepText(
+        "start", localized("Start", "시작"), sentence, background, about=[f"pod:{event.uid}", f"host:{node}"]
+    )

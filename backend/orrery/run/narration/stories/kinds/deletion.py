@@ -1,0 +1,207 @@
+"""Somebody deletes a Pod, or a workload with its Pods."""
+
+from orrery.controllers.common.reports import has_pods
+from orrery.kernel import SECOND, localized
+from orrery.machinery.objects import Object, controller_of, dig, is_deleting, pod_is_active, uid_of
+from orrery.machinery.resources import PODS
+from orrery.run.narration.stories.commands import PersonWrite
+from orrery.run.narration.stories.kinds.creation import placed
+from orrery.run.narration.stories.obstacles import NO_CONTROLLERS, obstacle_of
+from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import StepText
+from orrery.run.narration.stories.teller import BLOCKED, CONFIRMS_NS, WAITING
+from orrery.run.narration.stories.wording import as_sentence, both, called, fitting, names, pod_addresses
+from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of, workloads_of
+
+SLOW_STOP_NS = 6 * SECOND
+_GONE = localized("Gone", "사라짐")
+
+
+class DeletionTeller(CommandTeller):
+    """`_doomed`: the uids of the Pods that have to go. `_known`: those of all Pods that the workloads had."""
+
+    _doomed: dict[str, None]
+    _known: dict[str, None]
+
+    @classmethod
+    def takes(cls, sources: StorySources, write: PersonWrite) -> bool:
+        return write.kind in ("Pod", *OWNERS) and write.before is not None and write.is_deletion
+
+    def take(self, write: PersonWrite) -> None:
+        if len(self.writes) == 1:
+            self._doomed, self._known = {}, {}
+        pod = write.stored.document
+        is_pod = write.kind == "Pod"
+        found = (
+            workloads_of(self.sources.objects, [pod])
+            if is_pod
+            else [FollowedWorkload(self.sources.objects, write.stored)]
+        )
+        self._doomed |= dict.fromkeys(map(uid_of, [pod] if is_pod else found[0].pods))
+        self._known |= dict.fromkeys(uid_of(one) for each in found for one in each.pods)
+        self.follow(found)
+
+    def opening(self) -> tuple[str, StepText]:
+        write, subject = self.writes[0], self.subject()
+        background = ""
+        if write.kind != "Pod":
+            sentence = localized(
+                "The API server deletes {subject}. The Pods are separate objects, so they still exist.",
+                "API 서버가 {subject}(을/를) 삭제합니다. Pod는 별개의 오브젝트여서 아직 남아 있습니다.",
+                subject=subject,
+            )
+        elif write.after is None or not dig(write.after, "metadata", "deletionGracePeriodSeconds"):
+            sentence = localized(
+                "The API server deletes {subject} at once, without waiting for a kubelet.",
+                "API 서버가 kubelet을 기다리지 않고 {subject}(을/를) 바로 삭제합니다.",
+                subject=subject,
+            )
+        else:
+            sentence = localized(
+                "The API server marks {subject} as Terminating, which tells the kubelet to stop it.",
+                "API 서버가 {subject}(을/를) Terminating으로 표시합니다. kubelet은 이를 보고 종료를 시작합니다.",
+                subject=subject,
+            )
+            background = localized(
+                "The containers get {seconds} s to shut down before they are killed.",
+                "컨테이너는 강제 종료되기 전까지 {seconds}초의 종료 시간을 받습니다.",
+                seconds=dig(write.after, "metadata", "deletionGracePeriodSeconds"),
+            )
+        about = [*(f"pod:{uid}" for uid in self._doomed), *(each.address for each in self.workloads)]
+        title = localized("Delete {subject}", "{subject} 삭제", subject=subject)
+        return title, StepText("opening", localized("Deleted", "삭제됨"), sentence, background, about=about)
+
+    def advance(self) -> None:
+        left: list[Object] = [
+            each.document for each in self.sources.objects.all_of(PODS) if uid_of(each.document) in self._doomed
+        ]
+        staying = [each for each in self.workloads if not each.is_gone]
+        if staying:
+            self._replace(staying)
+        elif self.writes[0].kind != "Pod" and self._doomed and not all(map(pod_is_active, left or [{}])):
+            self._collect()
+        if not staying and left:
+            self._wait_for(left)
+        elif self.is_over():
+            self._conclude(staying)
+
+    def _replace(self, staying: list[FollowedWorkload]) -> None:
+        new = [pod for each in staying for pod in each.active if uid_of(pod) not in self._known]
+        if not new:
+            return
+        if not self.story.has("replaced"):
+            self.story.tell(
+                StepText(
+                    "replaced", localized("Replaced", "대체"),
+                    localized(
+                        "The {kind} still wants {pods}, so its controller creates a new one: {pod}.",
+                        "{kind}(은/는) 여전히 {pods}를 원하므로 컨트롤러가 새 Pod {pod}(을/를) 만듭니다.",
+                        kind=(controller_of(new[0]) or {}).get("kind", ""), pods=has_pods(staying[0].wanted),
+                        pod=called(new[0]),
+                    ),
+                    localized(
+                        "A deleted Pod never comes back. Its replacement is a new Pod, with a new address.",
+                        "삭제된 Pod는 돌아오지 않습니다. 대체 Pod는 주소도 다른 새 Pod입니다.",
+                    ),
+                    about=[staying[0].address, *pod_addresses(new)],
+                )
+            )
+        if nodes_of(new):
+            self.story.tell(placed(new))
+        self.tell_outage()
+
+    def _collect(self) -> None:
+        self.story.tell(
+            StepText(
+                "collected", localized("Collected", "가비지 수집"),
+                localized(
+                    "The garbage collector sees that the owner is gone, so it deletes its {pods} too.",
+                    "가비지 컬렉터가 소유자가 사라진 것을 보고 {pods}도 삭제합니다.",
+                    pods=has_pods(len(self._doomed)),
+                ),
+                localized(
+                    "Each object names its owner in metadata.ownerReferences.",
+                    "각 오브젝트의 소유자는 metadata.ownerReferences에 적혀 있습니다.",
+                ),
+                about=[f"pod:{uid}" for uid in self._doomed],
+            )
+        )
+
+    def _wait_for(self, left: list[Object]) -> None:
+        if self.story.quiet_ns < CONFIRMS_NS:
+            return
+        about = pod_addresses(left)
+        if not any(map(is_deleting, left)):
+            if all(controller_of(pod) is None for pod in left):
+                self.conclude(
+                    localized("Orphaned", "소유자 없음"),
+                    localized(
+                        "Its Pods keep running without an owner, because the deletion did not cascade.",
+                        "연쇄 삭제가 아니어서 Pod는 소유자 없이 계속 실행됩니다.",
+                    ),
+                    about=about,
+                )
+            elif self.sources.outages.stall_at(self.sources.now_ns):
+                self.story.block(
+                    StepText(
+                        "stalled", BLOCKED,
+                        localized(
+                            "The Pods stay for now, because {cause}.",
+                            "{cause}. 그래서 Pod가 아직 남아 있습니다.",
+                            cause=NO_CONTROLLERS,
+                        ),
+                        tone="bad", about=about,
+                    )
+                )
+            return
+        obstacle = obstacle_of(self.sources.inquire(), next(filter(is_deleting, left)), {})
+        if obstacle is not None and obstacle.is_lasting:
+            sentence = localized(
+                "{pod} stays Terminating, because {cause}.",
+                "{cause}. 그래서 {pod}(은/는) Terminating으로 남습니다.",
+                pod=called(left[0]), cause=obstacle.cause,
+            )
+            told = fitting(sentence if obstacle.key == "fault" else "", as_sentence(obstacle.cause))
+            self.story.block(StepText("stays", BLOCKED, told, obstacle.background, "bad", about))
+        elif obstacle is not None and self.story.quiet_ns >= SLOW_STOP_NS and not self.story.has("stopping"):
+            self.story.tell(
+                StepText(
+                    "stopping", WAITING,
+                    localized(
+                        "{pod} has not shut down yet, so the kubelet waits until its grace period ends.",
+                        "{pod}(이/가) 아직 종료되지 않아 kubelet이 유예 시간이 끝나기를 기다립니다.",
+                        pod=called(left[0]),
+                    ),
+                    obstacle.background, "wait", about,
+                )
+            )
+
+    def _conclude(self, staying: list[FollowedWorkload]) -> None:
+        if staying:
+            self.workloads = staying
+            self.conclude_ready()
+        elif self.writes[0].kind == "Pod":
+            is_owned = controller_of(self.writes[0].stored.document) is not None
+            gone = localized("{subject} is gone.", "{subject}(이/가) 사라졌습니다.", subject=self.subject())
+            self.conclude(
+                _GONE,
+                both(
+                    gone,
+                    ""
+                    if is_owned
+                    else localized(
+                        "No controller owned it, so nothing replaces it.",
+                        "소유한 컨트롤러가 없어 다시 만들어지지 않습니다.",
+                    ),
+                ),
+            )
+        else:
+            self.conclude(
+                _GONE,
+                localized(
+                    "No Pod of {name} is left, and no controller will create a new one.",
+                    "{name}의 Pod가 모두 사라졌고, 새로 만들 컨트롤러도 없습니다.",
+                    name=names(each.name for each in self.workloads),
+                ),
+            )

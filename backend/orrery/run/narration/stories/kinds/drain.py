@@ -1,0 +1,223 @@
+"""Somebody drains a node."""
+
+from orrery.controllers.common.reports import has_pods
+from orrery.controllers.workloads.reasons import BudgetCounted
+from orrery.kernel import SECOND, localized
+from orrery.machinery.objects import Object, controller_of, dig, is_deleting, name_of, node_name_of, uid_of
+from orrery.machinery.resources import PODS
+from orrery.run.diagnosis.chains.following import chain_of
+from orrery.run.diagnosis.chains.nodes import budgets_of, refusal_of
+from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
+from orrery.run.narration.stories.obstacles import answer_of, obstacle_of
+from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.teller import BLOCKED, CONFIRMS_NS
+from orrery.run.narration.stories.wording import as_sentence, both, called, fitting, names, pod_addresses, short
+from orrery.run.narration.stories.workload import can_move, nodes_of, workloads_of
+
+GIVES_UP_NS = 3 * SECOND  # kubectl asks for its first eviction much sooner
+_DRAINED = localized("Drained", "드레인 완료")
+
+
+def _node_of(sources: StorySources, command: PersonCommand) -> str:
+    """A node that is cordoned already is not written, so then its Pods name it."""
+    for write in command.writes:
+        if write.kind in ("Node", "Pod"):
+            return write.stored.name if write.kind == "Node" else node_name_of(write.stored.document)
+    pod = command.refusal and sources.objects.get(PODS, command.refusal.namespace, command.refusal.name)
+    return node_name_of(pod.document) if pod else ""
+
+
+class DrainTeller(CommandTeller):
+    def __init__(self, sources: StorySources, story: LiveStory, command: PersonCommand) -> None:
+        self._node = _node_of(sources, command)
+        self._blocked_at = 0  # how many Pods were evicted when a budget blocked the drain
+        written = (each.before or {} for each in command.writes if each.kind == "Pod")
+        self._pods = {uid_of(pod): pod for pod in (*written, *sources.pods_on(self._node)) if can_move(pod)}
+        super().__init__(sources, story, command)
+        self.follow(workloads_of(sources.objects, self._pods.values()))
+        self._known = {uid_of(pod) for each in self.workloads for pod in each.pods}
+
+    @classmethod
+    def accepts(cls, sources: StorySources, command: PersonCommand) -> bool:
+        words = command.line.split()
+        return words[:1] == ["kubectl"] and "drain" in words[:4] and bool(_node_of(sources, command))
+
+    def take(self, write: PersonWrite) -> None:
+        """The Pods are known from the node."""
+
+    def opening(self) -> tuple[str, StepText]:
+        node = short(self._node)
+        cordoned = localized("{node} accepts no new Pods.", "{node}(은/는) 새 Pod를 받지 않습니다.", node=node)
+        sentence = both(
+            cordoned,
+            localized(
+                "To drain it, kubectl has to evict {pods} there.",
+                "비우려면 kubectl이 그곳의 {pods}를 축출해야 합니다.",
+                pods=has_pods(len(self._pods)),
+            )
+            if self._pods
+            else "",
+        )
+        background = localized(
+            "To evict a Pod is to ask the API server to delete it, if its disruption budget allows that.",
+            "축출은 PodDisruptionBudget이 허용할 때만 Pod를 삭제해 달라고 API 서버에 요청하는 것입니다.",
+        )
+        about = [f"host:{self._node}", *pod_addresses(self._pods.values())]
+        title = localized("Drain {node}", "{node} 드레인", node=node)
+        return title, StepText("opening", localized("Cordoned", "코든"), sentence, background, about=about)
+
+    def own_outages(self) -> tuple[str, ...]:
+        return ("outage/eviction",) if self.story.has("refused") and self.story.state != "done" else ()
+
+    def advance(self) -> None:
+        left = [pod for pod in self.sources.pods_on(self._node) if uid_of(pod) in self._pods]
+        staying = [pod for pod in left if not is_deleting(pod)]
+        if not dig(self.sources.node(self._node), "spec", "unschedulable"):
+            self.story.end(
+                StepText(
+                    "result", localized("Called off", "취소"),
+                    localized(
+                        "{node} is no longer cordoned. Pods that have left do not move back.",
+                        "{node}의 코든이 풀렸습니다. 이미 떠난 Pod는 돌아오지 않습니다.",
+                        node=short(self._node),
+                    ),
+                )
+            )
+            return
+        inquiry = self.sources.inquire()
+        refused = [pod for pod in staying if refusal_of(inquiry, pod)]
+        self._evicted(len(self._pods) - len(staying))
+        if refused and not self.story.has("refused"):
+            self.story.tell(
+                StepText(
+                    "refused", localized("Refused", "거부"),
+                    localized(
+                        "The API server refuses to evict {pod}, because a disruption budget protects it.",
+                        "PodDisruptionBudget이 보호하고 있어 API 서버가 {pod}의 축출을 거부합니다.",
+                        pod=called(refused[0]),
+                    ),
+                    localized("kubectl asks again every 5 s.", "kubectl은 5초마다 다시 요청합니다."), "wait",
+                    pod_addresses(refused),
+                )
+            )
+        self.tell_outage()
+        if left:
+            self._wait_for(left, staying, refused)
+        elif self.is_over():
+            self._conclude()
+
+    def _evicted(self, count: int) -> None:
+        new = [pod for each in self.workloads for pod in each.active if uid_of(pod) not in self._known]
+        if not count or not new:
+            return
+        if self.story.state == "blocked" and self.story.latest_key == "budget" and count > self._blocked_at:
+            self.story.tell(
+                StepText(
+                    "allowed", localized("Allowed", "허용"),
+                    localized(
+                        "The budget now has a Pod to spare, so kubectl's next attempt succeeds.",
+                        "이제 예산에 여유가 생겨 kubectl의 다음 축출 요청이 받아들여집니다.",
+                    ),
+                    about=pod_addresses(new),
+                )
+            )
+        elif nodes_of(new) and not self.story.has("budget"):
+            self.story.tell(
+                StepText(
+                    "evicted", localized("Evicted", "축출"),
+                    localized(
+                        "kubectl has evicted {count} of {total}. A Pod never moves, so its controller starts a new "
+                        "one, on {nodes}.",
+                        "{total}개 중 {count}개가 축출되었습니다. Pod는 옮겨지지 않으므로 컨트롤러가 {nodes}에 새로 "
+                        "만듭니다.", count=count, total=len(self._pods), nodes=names(nodes_of(new)),
+                    ),
+                    about=pod_addresses(new),
+                )
+            )
+
+    def _wait_for(self, left: list[Object], staying: list[Object], refused: list[Object]) -> None:
+        if self.story.quiet_ns < CONFIRMS_NS or self.tell_obstacle():
+            return
+        if refused:
+            self._blocked_at = len(self._pods) - len(staying)
+            self._block_by_budget(refused[0])
+        elif len(staying) == len(self._pods) and not self.story.has("refused") and self.story.quiet_ns >= GIVES_UP_NS:
+            self._give_up(staying)
+        elif not staying and (obstacle := obstacle_of(self.sources.inquire(), left[0], {})) and obstacle.is_lasting:
+            sentence = fitting(
+                localized(
+                    "The drain cannot finish, because {cause}.",
+                    "드레인이 끝나지 않습니다. {cause}.",
+                    cause=obstacle.cause,
+                ),
+                as_sentence(obstacle.cause),
+            )
+            self.story.block(StepText("stays", BLOCKED, sentence, obstacle.background, "bad", pod_addresses(left)))
+
+    def _block_by_budget(self, pod: Object) -> None:
+        inquiry = self.sources.inquire()
+        refusal = refusal_of(inquiry, pod)
+        budgets = budgets_of(inquiry, refusal) if refusal is not None else []
+        counted = inquiry.report(budgets[0], BudgetCounted) if len(budgets) == 1 else None
+        if counted is None:
+            sentence = localized(
+                "The drain cannot go on until the budgets that cover {pod} are changed.",
+                "{pod}에 적용되는 예산을 바꾸기 전에는 드레인이 진행되지 않습니다.",
+                pod=called(pod),
+            )
+        else:
+            helps = counted.reason.setting.startswith("minAvailable") and "%" not in counted.reason.setting
+            sentence = localized(
+                "The budget {name} requires {needed} to stay ready, and there is none to spare. {remedy}",
+                "예산 {name}(은/는) 준비된 {needed}를 요구하는데 여분이 없습니다. {remedy}",
+                name=short(name_of(budgets[0])), needed=has_pods(counted.reason.needed),
+                remedy=localized("Add a replica to continue.", "레플리카를 늘리면 계속됩니다.")
+                if helps
+                else localized("Relax it to continue.", "예산을 완화하면 계속됩니다."),
+            )
+        background = answer_of(chain_of(inquiry, pod))
+        self.story.block(StepText("budget", BLOCKED, sentence, background, "bad", pod_addresses([pod])))
+
+    def _give_up(self, staying: list[Object]) -> None:
+        bare = next((pod for pod in staying if controller_of(pod) is None), None)
+        sentence = (
+            localized(
+                "kubectl evicts nothing, because no controller would replace {pod}. It needs --force for that.",
+                "{pod}(을/를) 다시 만들 컨트롤러가 없어 kubectl이 아무것도 축출하지 않습니다. --force가 필요합니다.",
+                pod=called(bare),
+            )
+            if bare is not None
+            else localized(
+                "kubectl has not evicted any Pod, and the node stays cordoned. The command's output says why.",
+                "kubectl이 Pod를 하나도 축출하지 않았고 노드는 코든 상태로 남습니다. 이유는 명령의 출력에 있습니다.",
+            )
+        )
+        self.story.block(StepText("gave-up", BLOCKED, sentence, tone="bad", about=pod_addresses(staying)))
+
+    def _conclude(self) -> None:
+        node, bare = short(self._node), [pod for pod in self._pods.values() if controller_of(pod) is None]
+        if not self._pods:
+            sentence = localized(
+                "{node} is drained already: it runs no Pods that could move.",
+                "{node}에는 옮길 Pod가 없어 이미 비어 있습니다.",
+                node=node,
+            )
+        elif bare:
+            sentence = localized(
+                "{node} is drained. Nothing replaces {pods}, which no controller owned.",
+                "{node} 드레인이 끝났습니다. 컨트롤러가 없는 {pods}(은/는) 다시 만들어지지 않습니다.",
+                node=node, pods=names(map(called, bare)),
+            )
+        else:
+            sentence = localized(
+                "{node} is drained, and all replacements are ready.",
+                "{node} 드레인이 끝났고 대체 Pod가 모두 준비되었습니다.",
+                node=node,
+            )
+        background = localized(
+            "Pods of DaemonSets stay. The node takes no new Pods until you uncordon it.",
+            "DaemonSet의 Pod는 남습니다. 언코든하기 전까지 이 노드는 새 Pod를 받지 않습니다.",
+        )
+        self.conclude(_DRAINED, both(sentence, self.recovery()), background, [f"host:{self._node}"])

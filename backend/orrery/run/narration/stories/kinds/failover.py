@@ -1,0 +1,104 @@
+"""The scheduler or the controller manager loses its leader, and a standby takes over."""
+
+from orrery.client.election import LEASE_DURATION_NS
+from orrery.kernel import SECOND, localized
+from orrery.run.diagnosis.faults.control_plane import CONTROLLERS, SCHEDULER
+from orrery.run.events.labels import host_of
+from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.teller import BLOCKED, WAITING
+from orrery.run.narration.stories.wording import both, duration, short
+
+_ROLES = {
+    SCHEDULER: localized("scheduler", "스케줄러"), CONTROLLERS: localized("controller manager", "컨트롤러 매니저"),
+}
+_MEANWHILE = {
+    SCHEDULER: localized("Meanwhile, new Pods get no node.", "그동안 새 Pod는 노드를 배정받지 못합니다."),
+    CONTROLLERS: localized("Meanwhile, lost Pods are not replaced.", "그동안 사라진 Pod는 대체되지 않습니다."),
+}
+_OUTAGES = {SCHEDULER: "outage/scheduler", CONTROLLERS: "outage/controllers"}
+
+
+def _lost(fault: InjectedFault) -> list[str]:
+    return [name for name in _ROLES if name in fault.before.leaders and name not in fault.after.leaders]
+
+
+class FailoverTeller(InjectionTeller):
+    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+        super().__init__(sources, story, fault)
+        self._names = _lost(fault)
+        self._name = self._names[-1]
+
+    @classmethod
+    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+        quorum = fault.after.quorum
+        return bool(_lost(fault)) and fault.after.has_api and quorum is not None and quorum.state == "held"
+
+    def own_outages(self) -> tuple[str, ...]:
+        return tuple(_OUTAGES[name] for name in self._names) if self.story.state != "done" else ()
+
+    def advance(self) -> None:
+        silences, now_ns, role = self.sources.inquire().silences, self.sources.now_ns, _ROLES[self._name]
+        old = self.fault.before.leaders[self._name]
+        if not self.story.steps:
+            self.story.tell(
+                StepText(
+                    "opening", localized("Leader lost", "리더 상실"),
+                    both(
+                        self.fault.sentence,
+                        localized(
+                            "That has stopped the only active {role}.",
+                            "유일하게 동작하던 {role}(이/가) 멈췄습니다.",
+                            role=role,
+                        ),
+                    ),
+                    localized(
+                        "Only the instance that holds a Lease works. The others stand by.",
+                        "Lease를 가진 인스턴스만 동작하고 나머지는 대기합니다.",
+                    ),
+                    "bad", [f"component:{old}"],
+                )
+            )
+        elif all(silences.works(name, now_ns) for name in self._names):
+            new = silences.leader(self._name, now_ns).source
+            self.conclude(
+                localized("New leader", "새 리더"),
+                localized(
+                    "The {role} on {host} holds the Lease after {time}, and catches up on what was left undone.",
+                    "{time} 만에 {host}의 {role}(이/가) Lease를 얻어 밀린 일을 처리합니다.",
+                    role=role, host=short(host_of(new)), time=self.took,
+                ),
+                about=[f"component:{new}"],
+            )
+        elif self.story.quiet_ns >= SECOND and silences.of_all(self._name, now_ns):
+            self.story.block(
+                StepText(
+                    "none", BLOCKED,
+                    both(
+                        localized(
+                            "No other {role} can take over, so you have to repair one.",
+                            "이어받을 다른 {role}(이/가) 없어 직접 복구해야 합니다.",
+                            role=role,
+                        ),
+                        _MEANWHILE[self._name],
+                    ),
+                    tone="bad",
+                )
+            )
+        elif self.story.quiet_ns >= SECOND:
+            self.story.tell(
+                StepText(
+                    "lease", WAITING,
+                    both(
+                        localized(
+                            "A standby may take over only when the Lease has not been renewed for {time}.",
+                            "대기 중인 인스턴스는 Lease가 {time} 동안 갱신되지 않아야 이어받을 수 있습니다.",
+                            time=duration(LEASE_DURATION_NS),
+                        ),
+                        _MEANWHILE[self._name],
+                    ),
+                    f"leader-elect-lease-duration={LEASE_DURATION_NS // SECOND}s", "wait",
+                )
+            )

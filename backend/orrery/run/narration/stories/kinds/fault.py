@@ -1,0 +1,103 @@
+"""The general story of a fault or a repair: what happened, who reacted, and how it ended."""
+
+from orrery.kernel import SECOND, LocalizedText, localized
+from orrery.machinery.resources import PODS
+from orrery.run.diagnosis.faults.control_plane import LEADERS
+from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.reactions import StoryReactions
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.teller import BLOCKED, DONE, RECOVERED
+from orrery.run.narration.stories.wording import both, fitting
+from orrery.run.narration.stories.workload import workloads_of
+from orrery.run.words.fault_texts import FAULT_TEXTS
+
+NOTICED_NS = 8 * SECOND  # the load balancer and most clients have noticed a fault by then
+RETURNS_NS = 40 * SECOND  # and a repaired component works again
+
+
+class FaultTeller(InjectionTeller):
+    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+        super().__init__(sources, story, fault)
+        self._reactions = StoryReactions(self)
+        self._own: tuple[str, ...] = ()
+        pod = sources.objects.get(PODS, *fault.subject.split("/")[:2]) if fault.hits_container else None
+        self.follow(workloads_of(sources.objects, [pod.document] if pod is not None else []))
+
+    def own_outages(self) -> tuple[str, ...]:
+        return self._own
+
+    def advance(self) -> None:
+        fault, age_ns = self.fault, self.sources.now_ns - self.story.began_ns
+        if not self.story.steps:
+            title = localized("Repair", "복구 조치") if fault.is_repair else localized("Fault", "장애")
+            self.story.tell(
+                StepText(
+                    "opening", title, fault.sentence, self._expected(), "plain" if fault.is_repair else "bad",
+                    self._about(),
+                )
+            )
+        self._reactions.tell()
+        if age_ns < 2 * SECOND or self._tell_stall(age_ns):
+            return
+        if self.is_over() and age_ns >= NOTICED_NS and self._reactions.are_over and self.has_recovered():
+            self._conclude()
+
+    def look_back(self) -> None:
+        if not self._tell_stall(RETURNS_NS):
+            super().look_back()
+            self._reactions.tell()
+
+    def _about(self) -> list[str]:
+        subject = self.fault.subject
+        if self.workloads or not subject:
+            return [each.address for each in self.workloads]
+        hosts = self.sources.cluster.kernel.hosts
+        return (
+            [f"component:{subject}"]
+            if "/" in subject
+            else [f"host:{each}" for each in subject.split("|") if each in hosts]
+        )
+
+    def _expected(self) -> str:
+        texts = FAULT_TEXTS.get(self.fault.name)
+        return texts.watch_at.get(self.fault.subject.partition("/")[2]) or texts.watch or "" if texts else ""
+
+    def _tell_stall(self, age_ns: int) -> bool:
+        """Tells what the control plane does not do because of the fault, or in spite of the repair."""
+        outages = [each for each in self.sources.outages.lasting() if not each.is_of_drain]
+        own = [each for each in outages if self.fault.is_repair or each.id not in self.fault.outages]
+        self._own = tuple(each.id for each in own)
+        silences = self.sources.inquire().silences
+        is_electing = not outages and not all(silences.works(name, self.sources.now_ns) for name in LEADERS)
+        if self.fault.is_repair and (own or is_electing) and age_ns < RETURNS_NS:
+            return True
+        if own:
+            what, why = (LocalizedText.of(each.en, each.ko) for each in (own[0].what, own[0].why))
+            self.story.block(StepText(own[0].id, BLOCKED, fitting(what), why, "bad", self._about()))
+        return bool(own)
+
+    def _conclude(self) -> None:
+        is_down = any(each.state != "partly" and not each.is_starting for each in self.sources.availability.lasting())
+        if self.fault.is_repair:
+            works = localized("The repair has taken effect.", "복구가 적용되었습니다.")
+            if self.fault.outages:
+                works = localized("The control plane is working again.", "컨트롤 플레인이 다시 동작합니다.")
+            elif self.workloads:
+                works = localized(
+                    "The Pods that were affected are ready again.", "영향을 받았던 Pod가 다시 준비되었습니다."
+                )
+            self.conclude(RECOVERED, both(works, self.recovery()), about=self._about())
+            return
+        sentence = (
+            localized(
+                "So far, this has taken no further Service down.", "지금까지 이 때문에 더 중단된 Service는 없습니다."
+            )
+            if is_down
+            else localized(
+                "So far, the cluster copes with this: no Service is down.",
+                "지금까지는 클러스터가 견디고 있어 중단된 Service가 없습니다.",
+            )
+        )
+        self.conclude(DONE, self.recovery() or sentence, self._expected(), self._about())

@@ -1,0 +1,337 @@
+"""A worker or a zone loses its power, its kubelet or its connection."""
+
+from orrery.controllers.common.reports import has_pods
+from orrery.controllers.nodes.reasons import EvictionAwaited, EvictionsStopped, TaintTolerated
+from orrery.kernel import SECOND, FlowStarted, TraceEvent, localized
+from orrery.machinery.objects import (
+    Object,
+    condition_is_true,
+    controller_of,
+    is_deleting,
+    pod_is_active,
+    pod_is_ready,
+    uid_of,
+)
+from orrery.run.diagnosis.faults.control_plane import CONTROLLERS
+from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.obstacles import NO_CONTROLLERS
+from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.teller import BLOCKED, RECOVERED, WAITING, harm_sentence
+from orrery.run.narration.stories.wording import (
+    as_sentence,
+    both,
+    called,
+    duration,
+    fitting,
+    names,
+    pod_addresses,
+    short,
+)
+from orrery.run.narration.stories.workload import can_move, workloads_of
+from orrery.run.words import settings
+from orrery.run.words.reasons import clause
+
+SECOND_STEP_NS = SECOND
+STALLED_NS = 30 * SECOND  # a standby controller manager takes over sooner
+_SHUTDOWN = "shutdown-host"
+
+
+def _lost(sources: StorySources, fault: InjectedFault) -> list[str]:
+    if fault.name == _SHUTDOWN and sources.is_worker(fault.subject):
+        return [fault.subject]
+    before, after = fault.before, fault.after
+    return [
+        name for name in after.silent if name not in before.silent or (name in after.off and name not in before.off)
+    ]
+
+
+class LostNodesTeller(InjectionTeller):
+    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+        super().__init__(sources, story, fault)
+        self._nodes = _lost(sources, fault)
+        self._pods = {uid_of(pod): pod for pod in sources.pods_on(*self._nodes) if can_move(pod)}
+        self._name = short(fault.subject) if fault.name.endswith("-zone") else names(self._nodes)
+        self._about = [f"host:{name}" for name in self._nodes]
+        self._has_left = fault.name != _SHUTDOWN
+        self._stalled_ns: int | None = None
+        self.follow(workloads_of(sources.objects, self._pods.values()))
+        self._known = {uid_of(pod) for each in self.workloads for pod in each.pods}
+
+    @classmethod
+    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+        return not fault.is_repair and bool(_lost(sources, fault)) and fault.after.has_quorum and fault.after.has_entry
+
+    def on_event(self, event: TraceEvent) -> None:
+        super().on_event(event)
+        if isinstance(event, FlowStarted) and (event.subject in self._nodes or self.fault.name.endswith("-zone")):
+            self.story.adopt(event.flow)
+
+    def own_outages(self) -> tuple[str, ...]:
+        return ("outage/eviction",) if self.story.latest_key == "stopped" else ()
+
+    @property
+    def _is_off(self) -> bool:
+        return not any(map(self.sources.is_on, self._nodes))
+
+    def advance(self) -> None:
+        if not self.story.steps:
+            self.story.tell(self._opening())
+            return
+        is_silent = not all(map(self.sources.control_plane.has_heartbeats, self._nodes))
+        self._has_left |= is_silent
+        there = [pod for pod in self.sources.pods_on(*self._nodes) if uid_of(pod) in self._pods]
+        staying = [pod for pod in there if pod_is_active(pod)]
+        if not is_silent and self._has_left:
+            self._end_by_return(len(staying) == len(self._pods))
+        elif staying or not self._pods:
+            self._wait(staying, is_silent)
+        else:
+            self._replace(there)
+
+    def _opening(self) -> StepText:
+        pods, outage = has_pods(len(self._pods)), self.outage()
+        if self.fault.name == _SHUTDOWN:
+            title, sentence = localized("Shutting down", "종료 중"), self.fault.sentence
+        elif self._is_off:
+            title, sentence = (
+                localized("Power lost", "전원 꺼짐"),
+                localized(
+                    "{name} is off, which has stopped {pods} there.",
+                    "{name}의 전원이 꺼져 그곳의 {pods}가 멈췄습니다.",
+                    name=self._name, pods=pods,
+                )
+                if self._pods
+                else localized(
+                    "{name} is off. It ran only Pods that belong to the node itself.",
+                    "{name}의 전원이 꺼졌습니다. 노드에 속한 Pod만 실행 중이었습니다.",
+                    name=self._name,
+                ),
+            )
+        else:
+            title, sentence = (
+                localized("Contact lost", "연락 두절"),
+                both(
+                    self.fault.sentence,
+                    localized(
+                        "The Pods on {name} keep running, but no heartbeat arrives.",
+                        "{name}의 Pod는 계속 실행되지만 하트비트가 도착하지 않습니다.",
+                        name=self._name,
+                    ),
+                ),
+            )
+        about = [*self._about, *pod_addresses(self._pods.values())]
+        if outage is not None:
+            return StepText("outage", title, harm_sentence(outage), sentence, "bad", about)
+        return StepText("opening", title, sentence, tone="bad", about=about)
+
+    def _wait(self, staying: list[Object], is_silent: bool) -> None:
+        nodes = [node for name in self._nodes if (node := self.sources.node(name)) is not None]
+        if not is_silent or self._is_stalled():
+            return
+        if any(condition_is_true(node, "Ready") for node in nodes):
+            if self.story.quiet_ns >= SECOND_STEP_NS and not self.story.has("unnoticed"):
+                self.story.tell(self._unnoticed())
+        elif not self._pods:
+            self.conclude(
+                "NotReady",
+                localized(
+                    "{name} is marked NotReady, so it gets no new Pods. It had none that need replacing.",
+                    "{name}(이/가) NotReady로 표시되어 새 Pod를 받지 않습니다. 대체해야 할 Pod는 없습니다.",
+                    name=self._name,
+                ),
+                about=self._about,
+            )
+        elif not self.story.has("not-ready"):
+            if not any(map(pod_is_ready, staying)):
+                self.story.tell(
+                    StepText(
+                        "not-ready", "NotReady",
+                        localized(
+                            "The node controller marks {name} NotReady, so Services stop sending requests to the Pods "
+                            "there.",
+                            "노드 컨트롤러가 {name}(을/를) NotReady로 표시해, Service가 그곳의 Pod로 요청을 보내지 "
+                            "않습니다.", name=self._name,
+                        ),
+                        tone="wait", about=self._about,
+                    )
+                )
+        elif self.story.quiet_ns >= SECOND_STEP_NS:
+            self.tell_outage()
+            self._await_eviction(staying, nodes)
+
+    def _is_stalled(self) -> bool:
+        """Tells that nobody is there to notice, once that has lasted."""
+        now_ns = self.sources.now_ns
+        if self.sources.inquire().silences.works(CONTROLLERS, now_ns):
+            self._stalled_ns = None
+            return False
+        self._stalled_ns = self._stalled_ns or now_ns
+        if now_ns - self._stalled_ns >= STALLED_NS:
+            self.story.block(
+                StepText(
+                    "stalled", BLOCKED,
+                    localized(
+                        "Nothing reacts to the loss of {name}, because {cause}.",
+                        "{cause}. 그래서 {name}의 장애에 아무도 대응하지 않습니다.",
+                        name=self._name, cause=NO_CONTROLLERS,
+                    ),
+                    tone="bad", about=self._about,
+                )
+            )
+        return True
+
+    def _unnoticed(self) -> StepText:
+        grace_ns = self.sources.cluster.config.node_monitor_grace_period_ns
+        form = (
+            localized(
+                "Kubernetes waits {time} for a heartbeat, so requests still go to the dead Pods.",
+                "쿠버네티스는 하트비트를 {time} 동안 기다리므로, 요청은 여전히 멈춘 Pod로 갑니다.",
+            )
+            if self._is_off and self.harm() is not None
+            else localized(
+                "Kubernetes waits {time} for a heartbeat, so it still lists {name} as Ready.",
+                "쿠버네티스는 하트비트를 {time} 동안 기다리므로, {name}(은/는) 아직 Ready로 표시됩니다.",
+            )
+        )
+        background = localized(
+            "The node controller cannot tell a dead node from a slow network ({setting}).",
+            "노드 컨트롤러는 노드가 죽은 것과 네트워크가 느린 것을 구별할 수 없습니다({setting}).",
+            setting=settings.node_grace(grace_ns),
+        )
+        sentence = form.filled({"time": duration(grace_ns), "name": self._name})
+        return StepText(
+            "unnoticed", localized("Not noticed yet", "아직 모름"), sentence, background, "wait", self._about
+        )
+
+    def _await_eviction(self, staying: list[Object], nodes: list[Object]) -> None:
+        inquiry, about = self.sources.inquire(), pod_addresses(staying)
+        timers = [each.reason for pod in staying[:50] if (each := inquiry.report(pod, EvictionAwaited))]
+        stopped = next(filter(None, (inquiry.report(node, EvictionsStopped) for node in nodes)), None)
+        if timers and not self.story.has("toleration"):
+            seconds = min(each.toleration_s for each in timers)
+            self.story.tell(
+                StepText(
+                    "toleration", WAITING,
+                    localized(
+                        "The node might come back, so its Pods are not evicted for another {time}.",
+                        "노드가 돌아올 수도 있으므로 그곳의 Pod는 {time} 더 기다린 뒤에 축출됩니다.",
+                        time=duration(seconds * SECOND),
+                    ),
+                    localized(
+                        "The Pods tolerate an unreachable node for that long ({setting}).",
+                        "Pod는 연락이 닿지 않는 노드를 그 시간만큼 용인합니다({setting}).",
+                        setting=settings.toleration(seconds),
+                    ),
+                    "wait", about,
+                )
+            )
+        elif not timers and stopped is not None:
+            self.story.block(
+                StepText(
+                    "stopped", BLOCKED,
+                    localized(
+                        "So many nodes are NotReady that Kubernetes suspects the network, and evicts no Pods from "
+                        "them.",
+                        "NotReady 노드가 너무 많아 쿠버네티스가 네트워크 문제로 보고 Pod를 축출하지 않습니다.",
+                    ),
+                    as_sentence(clause(stopped.reason)), "bad", self._about,
+                )
+            )
+        elif not timers and all(inquiry.report(pod, TaintTolerated) for pod in staying):
+            self.story.block(
+                StepText(
+                    "tolerated", BLOCKED,
+                    localized(
+                        "{pod} tolerates a lost node without a time limit, so it is never evicted.",
+                        "{pod}(은/는) 노드 장애를 시간 제한 없이 용인하므로 축출되지 않습니다.",
+                        pod=called(staying[0]),
+                    ),
+                    tone="bad", about=about,
+                )
+            )
+
+    def _replace(self, there: list[Object]) -> None:
+        new = [pod for each in self.workloads for pod in each.active if uid_of(pod) not in self._known]
+        is_evicted = any(map(is_deleting, there))
+        if new and not self.story.has("replaced"):
+            sentence = (
+                localized(
+                    "The Pods are marked for deletion, so their controllers create replacements for other workers.",
+                    "Pod가 삭제 대상으로 표시되어, 컨트롤러가 다른 워커에서 실행할 대체 Pod를 만듭니다.",
+                )
+                if is_evicted
+                else localized(
+                    "The Pods on {name} have ended, so their controllers create replacements right away.",
+                    "{name}의 Pod가 종료되어 컨트롤러가 바로 대체 Pod를 만듭니다.",
+                    name=self._name,
+                )
+            )
+            self.story.tell(StepText("replaced", localized("Replaced", "대체"), sentence, about=pod_addresses(new)))
+        ordered = next((pod for pod in there if (controller_of(pod) or {}).get("kind") == "StatefulSet"), None)
+        if ordered is not None and is_deleting(ordered):
+            if self.story.quiet_ns >= 5 * SECOND:
+                self.story.block(
+                    StepText(
+                        "identity", BLOCKED,
+                        localized(
+                            "{pod} might still be running, so its StatefulSet waits until the node is back or deleted.",
+                            "{pod}(이/가) 아직 실행 중일 수도 있어, StatefulSet은 노드가 돌아오거나 삭제될 때까지 "
+                            "기다립니다.", pod=called(ordered),
+                        ),
+                        tone="bad", about=pod_addresses([ordered]),
+                    )
+                )
+        elif self.is_over():
+            self._conclude(is_evicted)
+
+    def _conclude(self, is_evicted: bool) -> None:
+        bare = [pod for pod in self._pods.values() if controller_of(pod) is None]
+        lost = (
+            localized(
+                "Nothing replaces {pods}, which no controller owns.",
+                "컨트롤러가 없는 {pods}(은/는) 다시 만들어지지 않습니다.",
+                pods=names(map(called, bare)),
+            )
+            if bare
+            else ""
+        )
+        stay = (
+            localized(
+                "The old Pods stay Terminating until {name} is back.",
+                "이전 Pod는 {name}(이/가) 돌아올 때까지 Terminating으로 남습니다.",
+                name=self._name,
+            )
+            if is_evicted
+            else ""
+        )
+        if len(bare) == len(self._pods):
+            self.story.end(
+                StepText("result", localized("Not replaced", "대체 없음"), fitting(lost), stay, "bad", self._about)
+            )
+            return
+        back = self.recovery() or localized(
+            "All replacements are ready after {time}.", "{time} 만에 대체 Pod가 모두 준비되었습니다.", time=self.took
+        )
+        self.conclude(RECOVERED, both(back, lost or stay), stay if lost else "")
+
+    def _end_by_return(self, keeps_all: bool) -> None:
+        sentence = (
+            localized(
+                "{name} is back after {time}, before any Pod was evicted.",
+                "Pod가 축출되기 전에 {name}(이/가) {time} 만에 돌아왔습니다.",
+                name=self._name, time=self.took,
+            )
+            if keeps_all
+            else localized(
+                "{name} is back after {time}, too late for the Pods that were evicted.",
+                "{name}(이/가) {time} 만에 돌아왔지만, Pod는 이미 축출된 뒤입니다.",
+                name=self._name, time=self.took,
+            )
+        )
+        self.workloads = []
+        self.story.end(StepText("result", localized("Back", "복귀"), sentence, about=self._about))
+
+    def look_back(self) -> None:
+        """The return of a node has a story of its own."""

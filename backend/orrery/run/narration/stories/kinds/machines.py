@@ -1,0 +1,134 @@
+"""Somebody adds or removes a machine, or changes etcd's settings. No request to the API server does that."""
+
+from orrery.kernel import SECOND, localized
+from orrery.machinery.objects import condition_is_true, uid_of
+from orrery.run.events.flow_titles import parse_title
+from orrery.run.narration.stories.commands import PersonCommand
+from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.reactions import StoryReactions
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.teller import BLOCKED, DONE
+from orrery.run.narration.stories.wording import both, pod_addresses, short
+from orrery.run.narration.stories.workload import can_move, workloads_of
+from orrery.run.words.names import cut
+
+JOINS_NS = 90 * SECOND
+
+
+class MachineTeller(CommandTeller):
+    def __init__(self, sources: StorySources, story: LiveStory, command: PersonCommand) -> None:
+        self._node = command.start.subject.removeprefix("nodes/")
+        self._verb = parse_title(command.start).what if command.start.subject.startswith("nodes/") else ""
+        self._about = [f"host:{self._node}"] if self._verb else []
+        super().__init__(sources, story, command)
+        self._reactions = StoryReactions(self)
+        self._pods = {uid_of(pod): pod for pod in sources.pods_on(self._node) if can_move(pod)}
+        self.follow(workloads_of(sources.objects, self._pods.values()))
+
+    @classmethod
+    def accepts(cls, sources: StorySources, command: PersonCommand) -> bool:
+        return command.start.source == "outside"
+
+    def opening(self) -> tuple[str, StepText]:
+        node = short(self._node)
+        title: str
+        if self._verb == "create":
+            title, sentence = (
+                localized("Add {node}", "{node} 추가", node=node),
+                localized(
+                    "A new machine, {node}, boots. The cluster does not know about it yet.",
+                    "새 머신 {node}(이/가) 부팅합니다. 클러스터는 아직 이 머신을 모릅니다.",
+                    node=node,
+                ),
+            )
+        elif self._verb == "delete":
+            title, sentence = (
+                localized("Remove {node}", "{node} 제거", node=node),
+                localized(
+                    "The machine {node} is switched off for good, with everything that ran on it.",
+                    "{node} 머신이 그 위에서 실행되던 모든 것과 함께 영구히 꺼집니다.",
+                    node=node,
+                ),
+            )
+        else:
+            title, sentence = (
+                cut(self.command.start.title),
+                localized(
+                    "You change the machines of the cluster: {what}.",
+                    "클러스터의 머신을 변경합니다: {what}.",
+                    what=cut(self.command.start.title, 60),
+                ),
+            )
+        return title, StepText("opening", localized("Machine", "머신"), sentence, about=self._about)
+
+    def advance(self) -> None:
+        if self._verb == "create":
+            self._join()
+        elif self._verb == "delete":
+            self._leave()
+        else:
+            self._reactions.tell()
+            if self._reactions.are_over and self.is_over():
+                self.conclude(DONE, localized("The change is in effect.", "변경이 적용되었습니다."))
+
+    def _join(self) -> None:
+        node, name = self.sources.node(self._node), short(self._node)
+        if node is not None and not self.story.has("registered"):
+            self.story.tell(
+                StepText(
+                    "registered", localized("Registered", "등록"),
+                    localized(
+                        "Its kubelet registers with the API server, which stores a Node object for it.",
+                        "kubelet이 API 서버에 자신을 등록하고, API 서버는 Node 오브젝트를 저장합니다.",
+                    ),
+                    about=self._about,
+                )
+            )
+        elif node is not None and condition_is_true(node, "Ready"):
+            self.conclude(
+                "Ready",
+                localized(
+                    "{node} is Ready and can take Pods. Running Pods do not move there: the scheduler only places new "
+                    "ones.",
+                    "{node}(이/가) Ready가 되어 Pod를 받을 수 있습니다. 스케줄러는 새 Pod만 배치하므로 기존 Pod는 옮겨 "
+                    "오지 않습니다.",
+                    node=name,
+                ),
+                about=self._about,
+            )
+        elif self.story.quiet_ns > JOINS_NS:
+            self.story.block(
+                StepText(
+                    "silent", BLOCKED,
+                    localized("{name} is still not Ready.", "{name}(은/는) 아직 Ready가 아닙니다.", name=name),
+                    tone="bad", about=self._about,
+                )
+            )
+
+    def _leave(self) -> None:
+        left = [pod for pod in self.sources.pods_on(self._node) if uid_of(pod) in self._pods]
+        self.tell_outage()
+        if self.sources.node(self._node) is not None:
+            if self.story.quiet_ns > JOINS_NS:
+                self.tell_obstacle()
+        elif left:
+            self.story.tell(
+                StepText(
+                    "orphans", localized("Node deleted", "노드 삭제"),
+                    localized(
+                        "Its Node object is deleted. The Pods stay listed until the garbage collector is sure that it "
+                        "is gone.",
+                        "Node 오브젝트가 삭제됩니다. 가비지 컬렉터가 노드가 없음을 확인할 때까지 Pod는 목록에 "
+                        "남습니다.",
+                    ),
+                    tone="wait", about=pod_addresses(left),
+                )
+            )
+        elif self.is_over():
+            gone = localized(
+                "{node} has left the cluster.", "{node}(이/가) 클러스터에서 빠졌습니다.", node=short(self._node)
+            )
+            replaced = localized("Its Pods have been replaced elsewhere.", "그곳의 Pod는 다른 노드에서 대체되었습니다.")
+            is_replaced = self.workloads and not any(each.is_gone for each in self.workloads)
+            self.conclude(DONE, both(both(gone, replaced if is_replaced else ""), self.recovery()))

@@ -1,0 +1,142 @@
+"""A lost worker or zone comes back."""
+
+from orrery.controllers.common.reports import has_pods
+from orrery.kernel import SECOND, localized
+from orrery.machinery.objects import condition_is_true, is_deleting, pod_is_ready
+from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.obstacles import obstacle_of
+from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.teller import BLOCKED, RECOVERED
+from orrery.run.narration.stories.wording import both, fitting, names, pod_addresses, short
+from orrery.run.narration.stories.workload import can_move, workloads_of
+
+BOOTS_NS = 60 * SECOND  # a node that takes longer has another problem
+SETTLES_NS = 2 * SECOND  # until a kubelet has reported the real state of its Pods
+
+
+def _returning(fault: InjectedFault) -> list[str]:
+    before, after = fault.before, fault.after
+    return [
+        name for name in before.silent if name not in after.silent or (name in before.off and name not in after.off)
+    ]
+
+
+class ReturningNodesTeller(InjectionTeller):
+    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+        super().__init__(sources, story, fault)
+        self._nodes = _returning(fault)
+        self._name = short(fault.subject) if fault.name.endswith("-zone") else names(self._nodes)
+        self._about = [f"host:{name}" for name in self._nodes]
+        pods = sources.pods_on(*self._nodes)
+        self._evicted = sum(map(is_deleting, pods))
+        self._was_ready = all(condition_is_true(sources.node(name) or {}, "Ready") for name in self._nodes)
+        self.follow(workloads_of(sources.objects, [pod for pod in pods if can_move(pod) or is_deleting(pod)]))
+
+    @classmethod
+    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+        return fault.is_repair and bool(_returning(fault)) and fault.before.has_quorum and fault.before.has_entry
+
+    def advance(self) -> None:
+        if not self.story.steps:
+            self.story.tell(self._opening())
+            return
+        heard = all(map(self.sources.control_plane.has_heartbeats, self._nodes))
+        if not heard or not all(condition_is_true(self.sources.node(name) or {}, "Ready") for name in self._nodes):
+            self._wait()
+            return
+        if not self.story.has("ready"):
+            self.story.tell(self._ready())
+        pods = self.sources.pods_on(*self._nodes)
+        leaving, kept = [*filter(is_deleting, pods)], [*filter(can_move, pods)]
+        if self._evicted and not self.story.has("clean-up"):
+            self.story.tell(
+                StepText(
+                    "clean-up", localized("Clean-up", "정리"),
+                    localized(
+                        "The kubelet learns that {pods} of its own had been evicted meanwhile, so it removes them.",
+                        "kubelet이 그사이 {pods}가 축출된 것을 알게 되어 이를 정리합니다.",
+                        pods=has_pods(self._evicted),
+                    ),
+                    about=pod_addresses(leaving),
+                )
+            )
+        is_cleaning = leaving and self.story.quiet_ns < BOOTS_NS
+        if self.story.quiet_ns >= SETTLES_NS and not is_cleaning and self.is_over() and self.has_recovered():
+            self._conclude(sum(map(pod_is_ready, kept)))
+
+    def _opening(self) -> StepText:
+        if any(name in self.fault.before.off for name in self._nodes):
+            return StepText(
+                "opening", localized("Power on", "전원 켜짐"),
+                localized(
+                    "{name} has power again and boots. No container has survived.",
+                    "{name}에 전원이 들어와 부팅합니다. 살아남은 컨테이너는 없습니다.",
+                    name=self._name,
+                ),
+                about=self._about,
+            )
+        return StepText(
+            "opening", localized("Reconnected", "연결 복구"),
+            both(
+                self.fault.sentence,
+                localized(
+                    "Heartbeats from {name} can arrive again.",
+                    "{name}의 하트비트가 다시 도착할 수 있습니다.",
+                    name=self._name,
+                ),
+            ),
+            about=self._about,
+        )
+
+    def _ready(self) -> StepText:
+        sentence = (
+            localized(
+                "The kubelet is back before the node controller has given up, so {name} stays Ready.",
+                "노드 컨트롤러가 포기하기 전에 kubelet이 돌아와 {name}(은/는) Ready로 유지됩니다.",
+                name=self._name,
+            )
+            if self._was_ready
+            else localized(
+                "The kubelet reports to the API server, so {name} is Ready again and can take Pods.",
+                "kubelet이 API 서버에 보고해 {name}(이/가) 다시 Ready가 되고 Pod를 받을 수 있습니다.",
+                name=self._name,
+            )
+        )
+        return StepText("ready", "Ready", sentence, about=self._about)
+
+    def _wait(self) -> None:
+        if self.story.quiet_ns < BOOTS_NS and self.story.state == "running":
+            return
+        inquiry = self.sources.inquire()
+        found = next(filter(None, (obstacle_of(inquiry, inquiry.node(name), {}) for name in self._nodes)), None)
+        plain = localized("{name} is still not Ready.", "{name}(은/는) 아직 Ready가 아닙니다.", name=self._name)
+        sentence = (
+            fitting(
+                localized(
+                    "{name} is still not Ready, because {cause}.",
+                    "{name}(은/는) 아직 Ready가 아닙니다. {cause}.",
+                    name=self._name, cause=found.cause,
+                ),
+                plain,
+            )
+            if found
+            else plain
+        )
+        self.story.block(StepText("silent", BLOCKED, sentence, found.background if found else "", "bad", self._about))
+
+    def _conclude(self, running: int) -> None:
+        if self._evicted or not running:
+            sentence = localized(
+                "{name} is back, but no running Pod moves there: the scheduler only places new Pods.",
+                "{name}(이/가) 돌아왔지만 실행 중인 Pod는 옮겨 오지 않습니다. 스케줄러는 새 Pod만 배치합니다.",
+                name=self._name,
+            )
+        else:
+            sentence = localized(
+                "Nothing was evicted, so {name} has its {pods} ready again.",
+                "축출된 것이 없어 {name}의 {pods}가 그대로 다시 준비되었습니다.",
+                name=self._name, pods=has_pods(running),
+            )
+        self.conclude(RECOVERED, both(sentence, self.recovery()), about=self._about)

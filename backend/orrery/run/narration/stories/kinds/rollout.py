@@ -1,0 +1,344 @@
+"""Somebody changes a workload's Pod template, restarts it, or rolls it back."""
+
+from orrery.controllers.common.reports import has_pods
+from orrery.controllers.workloads import deployment_plan
+from orrery.controllers.workloads.reasons import RolloutPaused, UpdateOnDelete, UpdatePartitioned
+from orrery.kernel import localized
+from orrery.machinery.objects import Object, controller_of, dig, node_name_of, pod_is_ready, uid_of
+from orrery.run.narration.stories.commands import PersonWrite
+from orrery.run.narration.stories.obstacles import StoryObstacle
+from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import StepText
+from orrery.run.narration.stories.teller import DONE, WAITING
+from orrery.run.narration.stories.wording import as_sentence, both, fitting, image_name, pod_addresses, short
+from orrery.run.narration.stories.workload import FollowedWorkload
+from orrery.run.words.reasons import clause
+
+_ONE_BY_ONE = localized("One by one", "차례로 교체")
+_UNCHANGEABLE = localized(
+    "Running Pods are not edited. They are replaced by new ones from the new template.",
+    "실행 중인 Pod는 수정되지 않고, 새 템플릿으로 만든 Pod로 교체됩니다.",
+)
+
+
+def _template(document: Object | None) -> Object:
+    template: Object = dig(document, "spec", "template", default={})
+    return template
+
+
+def _images(document: Object | None) -> list[str]:
+    return [each.get("image", "") for each in dig(_template(document), "spec", "containers", default=())]
+
+
+def _first_ready(workload: FollowedWorkload, pod: Object) -> StepText:
+    node, seconds = short(node_name_of(pod)), dig(workload.document, "spec", "minReadySeconds", default=0)
+    sentence = (
+        localized(
+            "The first new Pod is ready on {node}. It counts as available once it has stayed ready for {seconds} s.",
+            "첫 번째 새 Pod가 {node}에서 준비되었습니다. {seconds}초 동안 그 상태를 유지해야 가용 Pod로 칩니다.",
+            node=node, seconds=seconds,
+        )
+        if seconds
+        else localized(
+            "The first new Pod is ready on {node}, so the controller can remove an old one.",
+            "첫 번째 새 Pod가 {node}에서 준비되어, 컨트롤러가 이전 Pod 하나를 제거할 수 있습니다.",
+            node=node,
+        )
+    )
+    background = (
+        localized(
+            "This catches a version that crashes soon after it starts (minReadySeconds={seconds}).",
+            "시작 직후에 죽는 버전을 걸러 내기 위해서입니다(minReadySeconds={seconds}).",
+            seconds=seconds,
+        )
+        if seconds
+        else localized(
+            "A Pod is ready once its containers run and its readiness probe passes, if it has one.",
+            "컨테이너가 실행되고 readiness 프로브가 있다면 그것까지 통과해야 Pod가 준비됩니다.",
+        )
+    )
+    return StepText(
+        "first", localized("First Pod ready", "첫 Pod 준비"), sentence, background, about=pod_addresses([pod])
+    )
+
+
+class RolloutTeller(CommandTeller):
+    _first: dict[str, None]  # the uids of the Pods that were there at the beginning
+    _old_count = 0
+    _is_rollback = False
+
+    @classmethod
+    def takes(cls, sources: StorySources, write: PersonWrite) -> bool:
+        if write.kind not in ("Deployment", "StatefulSet", "DaemonSet") or write.before is None or write.is_deletion:
+            return False
+        is_resumed = dig(write.before, "spec", "paused") and not dig(write.after, "spec", "paused")
+        is_behind = dig(write.after, "status", "updatedReplicas", default=0) < dig(
+            write.after, "status", "replicas", default=0
+        )
+        return _template(write.before) != _template(write.after) or bool(is_resumed and is_behind)
+
+    def take(self, write: PersonWrite) -> None:
+        super().take(write)
+        if len(self.writes) == 1:
+            first = self.workloads[0]
+            self._first = dict.fromkeys(map(uid_of, first.pods))
+            self._old_count = len(self._split(first)[1])
+            self._is_rollback = self._current_set(first) is not None and _template(write.before) != _template(
+                write.after
+            )
+
+    def opening(self) -> tuple[str, StepText]:
+        write, name = self.writes[0], self.workloads[0].name
+        new = [image_name(each) for each in _images(write.after) if each not in _images(write.before)]
+        if _template(write.before) == _template(write.after):
+            title, sentence = (
+                localized("Resumed", "재개"),
+                localized(
+                    "{name} is no longer paused, so its controller goes on with the rollout.",
+                    "{name}의 일시 중지가 풀려 컨트롤러가 롤아웃을 이어 갑니다.",
+                    name=name,
+                ),
+            )
+        elif self._is_rollback:
+            title, sentence = (
+                localized("Rollback", "롤백"),
+                localized(
+                    "{name} gets an earlier Pod template back. A rollback is just another rollout.",
+                    "{name}(이/가) 이전 Pod 템플릿으로 돌아갑니다. 롤백도 하나의 롤아웃일 뿐입니다.",
+                    name=name,
+                ),
+            )
+        elif new:
+            title, sentence = (
+                localized("New image", "새 이미지"),
+                localized(
+                    "{name} now asks for the image {image}. Its Pods still have the old one, so they must be replaced.",
+                    "{name}(이/가) 이제 {image} 이미지를 요구합니다. 기존 Pod는 이전 이미지여서 교체해야 합니다.",
+                    name=name, image=new[0],
+                ),
+            )
+        elif _template(write.before).get("spec") == _template(write.after).get("spec"):
+            title, sentence = (
+                localized("Restart", "재시작"),
+                localized(
+                    "Only the metadata in the Pod template of {name} changes, but that is enough to replace all its "
+                    "Pods.",
+                    "{name}의 Pod 템플릿에서 메타데이터만 바뀌지만, 그것만으로도 모든 Pod가 교체됩니다.",
+                    name=name,
+                ),
+            )
+        else:
+            title, sentence = (
+                localized("New template", "새 템플릿"),
+                localized(
+                    "The Pod template of {name} changes. Its Pods still follow the old one, so they must be replaced.",
+                    "{name}의 Pod 템플릿이 바뀝니다. 기존 Pod는 이전 템플릿을 따르므로 교체해야 합니다.",
+                    name=name,
+                ),
+            )
+        whole = localized("{title}: {name}", title=title, name=name)
+        return whole, StepText("opening", title, sentence, _UNCHANGEABLE, about=[self.workloads[0].address])
+
+    def is_about(self, uid: str) -> bool:
+        return self.workloads[0].uid == uid
+
+    def _current_set(self, workload: FollowedWorkload) -> Object | None:
+        document = workload.document
+        return deployment_plan.new_and_old(dict(document), [*map(dict, workload.sets)])[0] if document else None
+
+    def _split(self, workload: FollowedWorkload) -> tuple[list[Object], list[Object]]:
+        """Returns the active Pods of the current template, and the others."""
+        owner = uid_of(self._current_set(workload) or {"metadata": {}})
+
+        def is_new(pod: Object) -> bool:
+            if workload.kind == "Deployment":
+                return bool((controller_of(pod) or {}).get("uid") == owner)
+            return uid_of(pod) not in self._first
+
+        return [*filter(is_new, workload.active)], [pod for pod in workload.active if not is_new(pod)]
+
+    def is_settled(self, workload: FollowedWorkload) -> bool:
+        status = dig(workload.document, "status", default={})
+        updated = status.get("updatedReplicas", status.get("updatedNumberScheduled", 0))
+        available = status.get("availableReplicas", status.get("numberAvailable", 0))
+        return (
+            workload.is_complete
+            and min(updated, available) >= workload.wanted
+            and not (workload.kind == "Deployment" and self._split(workload)[1])
+        )
+
+    def advance(self) -> None:
+        first = self.workloads[0]
+        if self.end_if_deleted() or first.document is None or self._is_held(first, first.document):
+            return
+        new, old = self._split(first)
+        if first.kind != "Deployment":
+            self._in_place(first, new, old)
+        elif deployment_plan.is_rolling(dict(first.document)):
+            self._roll(first, new, old)
+        else:
+            self._recreate(first, new, old)
+        self.tell_outage()
+        if self.is_over():
+            self._conclude(first)
+
+    def _is_held(self, first: FollowedWorkload, document: Object) -> bool:
+        """Tells of a setting that keeps the old Pods on purpose."""
+        report = self.sources.inquire().report(document, RolloutPaused, UpdateOnDelete, UpdatePartitioned)
+        if report is None or (isinstance(report.reason, RolloutPaused) and not dig(document, "spec", "paused")):
+            return False
+        sentence = as_sentence(clause(report.reason, f"{first.kind} {first.name}"))
+        self.story.block(
+            StepText(
+                "held", WAITING,
+                fitting(
+                    sentence,
+                    localized(
+                        "The update strategy of {name} leaves some Pods on the old template.",
+                        "{name}의 업데이트 전략에 따라 일부 Pod는 이전 템플릿으로 남습니다.",
+                        name=first.name,
+                    ),
+                ),
+                tone="wait", about=[first.address],
+            )
+        )
+        return True
+
+    def _roll(self, first: FollowedWorkload, new: list[Object], old: list[Object]) -> None:
+        surge, unavailable = deployment_plan.limits(dict(first.document or {}))
+        limits = localized(
+            "With {count} replicas, the strategy allows {surge} extra (maxSurge) and {unavailable} missing "
+            "(maxUnavailable).",
+            "레플리카가 {count}개일 때 전략이 허용하는 초과는 {surge}개(maxSurge), 부족은 "
+            "{unavailable}개(maxUnavailable)입니다.", count=first.wanted, surge=surge, unavailable=unavailable,
+        )
+        started = [pod for pod in new if uid_of(pod) not in self._first]
+        ready = [pod for pod in started if pod_is_ready(pod)]
+        if started and not self.story.has("set"):
+            self.story.tell(self._new_set(first, limits))
+        elif not started and len(old) < self._old_count and len(new) >= first.wanted:
+            self.story.tell(
+                StepText(
+                    "set", localized("Old ReplicaSet", "이전 ReplicaSet"),
+                    localized(
+                        "The earlier ReplicaSet still has all its Pods, so the controller only removes those of the "
+                        "other one.",
+                        "이전 ReplicaSet에 Pod가 그대로 있어, 컨트롤러는 다른 쪽의 Pod만 제거합니다.",
+                    ),
+                    about=[first.address],
+                )
+            )
+        if ready and not self.story.has("first"):
+            self.story.tell(_first_ready(first, ready[0]))
+        elif ready and len(old) < self._old_count and first.wanted > 1:
+            rule = (
+                localized(
+                    "Up to {most} may be missing, so old Pods go while new ones are starting: {gone} of {all} so far.",
+                    "{most}까지는 부족해도 되므로 새 Pod가 시작되는 동안 이전 Pod를 내립니다({all}개 중 {gone}개).",
+                )
+                if unavailable
+                else localized(
+                    "No Pod may be missing, so an old one goes only when a new one is available: {gone} of {all} so "
+                    "far.",
+                    "Pod가 부족하면 안 되므로 새 Pod를 쓸 수 있어야 이전 Pod를 내립니다({all}개 중 {gone}개).",
+                )
+            )
+            counts = {
+                "most": has_pods(unavailable),
+                "gone": str(self._old_count - len(old)),
+                "all": str(self._old_count),
+            }
+            self.story.tell(StepText("each", _ONE_BY_ONE, rule.filled(counts), limits, about=[first.address]))
+
+    def _new_set(self, first: FollowedWorkload, limits: str) -> StepText:
+        if self._is_rollback or _template(self.writes[0].before) == _template(self.writes[0].after):
+            return StepText(
+                "set", localized("Growing", "확장"),
+                localized(
+                    "That template's ReplicaSet still exists, so the Deployment controller scales it up again.",
+                    "그 템플릿의 ReplicaSet이 남아 있어 Deployment 컨트롤러가 이를 다시 늘립니다.",
+                ),
+                limits, about=[first.address],
+            )
+        return StepText(
+            "set", localized("New ReplicaSet", "새 ReplicaSet"),
+            localized(
+                "The Deployment controller adds a ReplicaSet for the new version, which starts its first Pod.",
+                "Deployment 컨트롤러가 새 버전의 ReplicaSet을 추가하고, 그 ReplicaSet이 첫 Pod를 시작합니다.",
+            ),
+            limits, about=[first.address],
+        )
+
+    def _recreate(self, first: FollowedWorkload, new: list[Object], old: list[Object]) -> None:
+        if new:
+            self.story.tell(
+                StepText(
+                    "set", localized("New Pods", "새 Pod"),
+                    localized(
+                        "No old Pod is left, so the new ReplicaSet starts all its Pods at once.",
+                        "이전 Pod가 모두 사라져 새 ReplicaSet이 Pod를 한꺼번에 시작합니다.",
+                    ),
+                    about=[first.address],
+                )
+            )
+        elif len(old) < self._old_count:
+            self.story.tell(
+                StepText(
+                    "stop", localized("All stop", "모두 종료"),
+                    localized(
+                        "The strategy is Recreate, so all old Pods have to stop before the first new one starts.",
+                        "전략이 Recreate여서 이전 Pod가 모두 종료된 뒤에야 새 Pod가 시작됩니다.",
+                    ),
+                    tone="wait", about=[first.address],
+                )
+            )
+
+    def _in_place(self, first: FollowedWorkload, new: list[Object], old: list[Object]) -> None:
+        if len(old) == self._old_count:
+            return
+        rule = (
+            localized(
+                "The StatefulSet replaces its Pods from the highest number down, each when the last is ready: {ready} "
+                "of "
+                "{wanted} so far.",
+                "StatefulSet은 번호가 큰 Pod부터, 앞의 것이 준비되면 다음 것을 교체합니다. {wanted}개 중 {ready}개 "
+                "완료.",
+            )
+            if first.kind == "StatefulSet"
+            else localized(
+                "The DaemonSet controller replaces its Pods node by node: {ready} of {wanted} so far.",
+                "DaemonSet 컨트롤러가 노드별로 Pod를 교체합니다. {wanted}개 중 {ready}개 완료.",
+            )
+        )
+        counts = {"ready": sum(map(pod_is_ready, new)), "wanted": first.wanted}
+        self.story.tell(StepText("each", _ONE_BY_ONE, rule.filled(counts), about=[first.address]))
+
+    def stuck(self, workload: FollowedWorkload, obstacle: StoryObstacle) -> str:
+        sentence = localized(
+            "The rollout is stuck, because {cause}.", "롤아웃이 멈췄습니다. {cause}.", cause=obstacle.cause
+        )
+        serving = sum(map(pod_is_ready, self._split(workload)[1]))
+        return both(
+            sentence,
+            localized(
+                "The old version keeps running, with {pods}.",
+                "이전 버전의 {pods}는 계속 실행됩니다.",
+                pods=has_pods(serving),
+            )
+            if serving
+            else "",
+        )
+
+    def _conclude(self, first: FollowedWorkload) -> None:
+        sentence = localized(
+            "The rollout is complete after {time}: {name} has {pods} ready, and none on another version.",
+            "{time} 만에 롤아웃이 끝났습니다. {name}의 {pods}가 준비되었고, 다른 버전은 남지 않았습니다.",
+            time=self.took, name=first.name, pods=has_pods(len(first.ready)),
+        )
+        kept = localized(
+            "The other ReplicaSet stays, with 0 Pods, so that you can roll back.",
+            "롤백할 수 있도록 다른 ReplicaSet은 Pod 0개인 채로 남습니다.",
+        )
+        keeps = len(first.sets) > 1 and dig(first.document, "spec", "revisionHistoryLimit")
+        self.conclude(DONE, both(sentence, self.recovery()), kept if keeps else "")

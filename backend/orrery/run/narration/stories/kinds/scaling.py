@@ -1,0 +1,111 @@
+"""Somebody changes the number of a workload's replicas."""
+
+from orrery.controllers.common.reports import has_pods
+from orrery.controllers.workloads.reasons import TooManyPods
+from orrery.kernel import localized
+from orrery.machinery.objects import Object, dig, uid_of
+from orrery.run.narration.stories.commands import PersonWrite
+from orrery.run.narration.stories.kinds.creation import placed
+from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import StepText
+from orrery.run.narration.stories.teller import STORED
+from orrery.run.narration.stories.wording import as_sentence, both, pod_addresses
+from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
+from orrery.run.words.reasons.workloads import DELETED_FIRST
+
+
+def replicas_of(document: Object | None) -> int:
+    return int(dig(document, "spec", "replicas", default=0))
+
+
+class ScalingTeller(CommandTeller):
+    _before: dict[str, None]  # the Pods that were active, by uid
+
+    @classmethod
+    def takes(cls, sources: StorySources, write: PersonWrite) -> bool:
+        is_change = write.kind in OWNERS and write.before is not None and write.after is not None
+        return is_change and replicas_of(write.before) != replicas_of(write.after)
+
+    def opening(self) -> tuple[str, StepText]:
+        write, first = self.writes[0], self.workloads[0]
+        if len(self.story.steps) <= 1:
+            self._before = dict.fromkeys(map(uid_of, first.active))
+        parts = {"name": first.name, "was": str(replicas_of(write.before)), "now": str(replicas_of(write.after))}
+        sentence = localized(
+            "The API server stores the new goal for {name}: {now} instead of {was} Pods. No Pod has changed yet.",
+            "API 서버가 {name}의 새 목표를 저장합니다. Pod {was}개 대신 {now}개이며, 아직 바뀐 Pod는 없습니다.",
+            **parts,
+        )
+        background = localized(
+            "You only state how many Pods you want. A controller then makes the cluster match.",
+            "사용자는 원하는 Pod 수만 선언하고, 컨트롤러가 클러스터를 거기에 맞춥니다.",
+        )
+        title = localized("Scale {name} from {was} to {now}", "{name} {was}개에서 {now}개로 조정", **parts)
+        return title, StepText("opening", STORED, sentence, background, about=[first.address])
+
+    def is_about(self, uid: str) -> bool:
+        return self.workloads[0].uid == uid
+
+    def advance(self) -> None:
+        if self.end_if_deleted():
+            return
+        first = self.workloads[0]
+        new = [pod for pod in first.active if uid_of(pod) not in self._before]
+        surplus = len(self._before) - first.wanted
+        if surplus < 0 and new:
+            self._grow(first, new, -surplus)
+        elif surplus > 0 and len(first.active) < len(self._before) and not self.story.has("counted"):
+            self._shrink(first, surplus)
+        if self.is_over() and not any(self._is_stopping(pod) for pod in first.leaving):
+            self.conclude_ready()
+
+    def _is_stopping(self, pod: Object) -> bool:
+        """Whether a deleted Pod will be gone soon, because its kubelet can confirm that."""
+        nodes = nodes_of([pod])
+        return not dig(pod, "metadata", "finalizers") and all(map(self.sources.control_plane.has_heartbeats, nodes))
+
+    def _grow(self, first: FollowedWorkload, new: list[Object], missing: int) -> None:
+        if not self.story.has("counted"):
+            self.story.tell(
+                StepText(
+                    "counted", localized("Too few", "부족"),
+                    localized(
+                        "The {kind} controller wants {wanted} and counts {found}, so it creates {missing} more.",
+                        "{kind} 컨트롤러가 {wanted}를 원하는데 {found}개뿐이어서 {missing}개를 더 만듭니다.",
+                        kind=_counter(first), wanted=has_pods(first.wanted), found=len(self._before), missing=missing,
+                    ),
+                    about=[first.address, *pod_addresses(new)],
+                )
+            )
+        if nodes_of(new):
+            self.story.tell(placed(new))
+
+    def _shrink(self, first: FollowedWorkload, surplus: int) -> None:
+        sentence = localized(
+            "The {kind} controller counts {found} and wants {wanted}, so it deletes {surplus}.",
+            "{kind} 컨트롤러가 {found} 중 {wanted}개만 원하므로 {surplus}개를 삭제합니다.",
+            kind=_counter(first), found=has_pods(len(self._before)), wanted=first.wanted, surplus=surplus,
+        )
+        background = localized(
+            "A deleted Pod stops receiving requests, and gets some time to shut down.",
+            "삭제된 Pod는 더 이상 요청을 받지 않으며, 종료할 시간을 받습니다.",
+        )
+        about = [first.address, *pod_addresses(first.leaving)]
+        self.story.tell(
+            StepText(
+                "counted", localized("Too many", "초과"), both(sentence, self._rule(first)), background, about=about
+            )
+        )
+
+    def _rule(self, first: FollowedWorkload) -> str:
+        """Returns how the controller has chosen the Pods to delete."""
+        if first.kind == "StatefulSet" and first.wanted:
+            return localized("The highest numbers go first.", "번호가 큰 Pod부터 삭제합니다.")
+        facts = (self.sources.facts.last(f"pod:{uid}", "deleted") for uid in self._before)
+        reason = next((fact.reason for fact in facts if fact is not None), None)
+        return as_sentence(DELETED_FIRST[reason.rule]) if isinstance(reason, TooManyPods) and reason.rule else ""
+
+
+def _counter(workload: FollowedWorkload) -> str:
+    return "ReplicaSet" if workload.kind == "Deployment" else workload.kind

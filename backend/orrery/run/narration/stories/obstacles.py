@@ -1,0 +1,119 @@
+"""Why a workload cannot go on: the root of its chain of reasons, in words that are short enough for a step."""
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from orrery.controllers.workloads.reasons import CreationRefused, JobFailed, PodsAwaited, ReplicasAwaited, RolloutHeld
+from orrery.kernel import LocalizedText, localized
+from orrery.machinery.kinds.pods import pod_status
+from orrery.machinery.objects import Object, dig, find_condition, is_deleting, node_name_of, pod_is_terminal, uid_of
+from orrery.run.diagnosis.chains.following import chain_of, in_sentences
+from orrery.run.diagnosis.chains.inquiry import WhyInquiry
+from orrery.run.diagnosis.chains.link import ChainLink
+from orrery.run.diagnosis.faults.control_plane import CONTROLLERS, SCHEDULER
+from orrery.run.facts.workloads.status import PULL_FAILURES, statuses
+from orrery.run.narration.stories.wording import called, image_name, short
+
+CRASHES = "crashes"  # the key of an obstacle that goes away for a moment at each restart
+LONGEST_CAUSE = 105
+NO_API = localized("the API server is not answering", "API 서버가 응답하지 않습니다")
+NO_CONTROLLERS = localized("no controller manager is working", "동작하는 컨트롤러 매니저가 없습니다")
+_NO_SCHEDULER = localized("no scheduler is working", "동작하는 스케줄러가 없습니다")
+
+
+class StoryObstacle(NamedTuple):
+    """`cause` is a clause, and `background` the whole answer of *Why?*. Unless it `is_lasting`, time may end it."""
+
+    key: str
+    cause: str
+    background: str
+    is_lasting: bool
+    pod: Object | None = None
+
+
+def obstacle_of(inquiry: WhyInquiry, document: Object, refusals: Mapping[str, str]) -> StoryObstacle | None:
+    """Returns what an object is waiting for. `refusals` has the scheduler's reason for each Pod that does not fit."""
+    chain = chain_of(inquiry, document)
+    root = chain[-1]
+    if root.outlook in ("settled", "unknown") or isinstance(root.reason, PodsAwaited | ReplicasAwaited | RolloutHeld):
+        return None
+    pod = next((each.about for each in reversed(chain) if each.about and each.about["kind"] == "Pod"), None)
+    key, cause = _of_control_plane(inquiry, document, pod) or _of_reason(root) or _of_pod(root, pod, refusals)
+    return StoryObstacle(key, cause, answer_of(chain), root.outlook == "blocked" or key == CRASHES, pod)
+
+
+def answer_of(chain: list[ChainLink]) -> LocalizedText:
+    answer = in_sentences(chain)
+    return LocalizedText.of(answer.en, answer.ko)
+
+
+def _of_control_plane(inquiry: WhyInquiry, document: Object, pod: Object | None) -> tuple[str, str] | None:
+    if inquiry.silences.of_api(inquiry.at_ns):
+        return "api", NO_API
+    if pod is not None and not node_name_of(pod) and not inquiry.silences.works(SCHEDULER, inquiry.at_ns):
+        return SCHEDULER, _NO_SCHEDULER
+    if document["kind"] != "Pod" and not inquiry.silences.works(CONTROLLERS, inquiry.at_ns):
+        return CONTROLLERS, NO_CONTROLLERS
+    return None
+
+
+def _of_reason(root: ChainLink) -> tuple[str, str] | None:
+    if root.causes and len(root.causes) <= LONGEST_CAUSE:
+        return "fault", root.causes
+    match root.reason:
+        case CreationRefused(_, message) if "quota" in message:
+            return "quota", localized(
+                "the namespace's ResourceQuota refuses further Pods",
+                "네임스페이스의 ResourceQuota가 새 Pod를 거부합니다",
+            )
+        case CreationRefused():
+            return "refused", localized("the API server refuses its Pods", "API 서버가 Pod 생성을 거부합니다")
+        case JobFailed(why):
+            return "failed", localized(
+                "the Job controller has given up ({why})", "Job 컨트롤러가 재시도를 포기했습니다({why})", why=short(why)
+            )
+    return None
+
+
+def _of_pod(root: ChainLink, pod: Object | None, refusals: Mapping[str, str]) -> tuple[str, str]:
+    if pod is not None and not is_deleting(pod):
+        is_refused = (find_condition(pod, "PodScheduled") or {}).get("status") == "False"
+        if is_refused and root.about is pod and uid_of(pod) in refusals:
+            return "unschedulable", refusals[uid_of(pod)]
+        if found := next(filter(None, (_of_container(pod, each) for each in statuses(pod))), None):
+            return found
+    key = root.reason.kind if root.reason is not None else "other"
+    if len(root.text) <= LONGEST_CAUSE or pod is None:
+        return key, root.text
+    if dig(pod, "status", "phase") == "Running" and not is_deleting(pod):
+        return "not-ready", localized(
+            "{pod} is running, but does not become ready",
+            "{pod}(이/가) 실행 중이지만 준비 상태가 되지 않습니다",
+            pod=called(pod),
+        )
+    return key, localized(
+        "{pod} stays in the state {status}",
+        "{pod}(이/가) {status} 상태에 머물러 있습니다",
+        pod=called(pod), status=short(pod_status(pod)),
+    )
+
+
+def _of_container(pod: Object, status: Object) -> tuple[str, str] | None:
+    if dig(status, "state", "waiting", "reason") in PULL_FAILURES:
+        return "image", localized(
+            "the image {image} cannot be pulled",
+            "{image} 이미지를 받을 수 없습니다",
+            image=image_name(status.get("image", "")),
+        )
+    end = dig(status, "state", "terminated") or dig(status, "lastState", "terminated")
+    if not end or dig(status, "state", "running") or pod_is_terminal(pod) or not status.get("restartCount"):
+        return None
+    if end.get("reason") == "OOMKilled":
+        return CRASHES, localized(
+            "{pod} keeps running out of memory", "{pod}(이/가) 메모리 부족으로 계속 종료됩니다", pod=called(pod)
+        )
+    return CRASHES, localized(
+        "{pod} keeps exiting with code {code}",
+        "{pod}(이/가) 종료 코드 {code}(으로/로) 계속 끝납니다",
+        pod=called(pod), code=end.get("exitCode", 0),
+    )

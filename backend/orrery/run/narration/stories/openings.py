@@ -1,0 +1,84 @@
+"""The two ways in which a story begins: with a person's command, or with a fault."""
+
+from orrery.controllers.common.reports import has_pods
+from orrery.kernel import localized
+from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
+from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.teller import DONE, Storyteller
+from orrery.run.narration.stories.wording import both, called, names, short
+from orrery.run.narration.stories.workload import FollowedWorkload, nodes_of
+
+
+class CommandTeller(Storyteller):
+    """`writes` are those of the command that this kind of story is about."""
+
+    def __init__(self, sources: StorySources, story: LiveStory, command: PersonCommand) -> None:
+        super().__init__(sources, story)
+        self.command = command
+        self.writes: list[PersonWrite] = []
+        self.command_went_on(command)
+
+    @classmethod
+    def takes(cls, sources: StorySources, write: PersonWrite) -> bool:
+        return True
+
+    @classmethod
+    def accepts(cls, sources: StorySources, command: PersonCommand) -> bool:
+        return any(cls.takes(sources, write) for write in command.writes)
+
+    def opening(self) -> tuple[str, StepText]:
+        """Returns the title of the story and its first step."""
+        raise NotImplementedError
+
+    def take(self, write: PersonWrite) -> None:
+        """Called once with each write that the story is about."""
+        self.follow([FollowedWorkload(self.sources.objects, write.stored)])
+
+    def command_went_on(self, command: PersonCommand) -> None:
+        known = {each.stored.id for each in self.writes}
+        for write in command.writes:
+            if write.stored.id not in known and self.takes(self.sources, write):
+                known.add(write.stored.id)
+                self.writes.append(write)
+                self.take(write)
+        self.command = command
+        self.story.title, first = self.opening()
+        self.story.retell(first)
+
+    def subject(self) -> str:
+        """Returns "Deployment web" for the first write, and counts the others."""
+        first = self.writes[0]
+        name = f"{first.kind} {called(first.stored.document) if first.kind == 'Pod' else short(first.stored.name)}"
+        more = len({each.stored.id for each in self.command.writes}) - 1
+        return localized("{name} and {more} more", "{name} 외 {more}개", name=name, more=more) if more else name
+
+    def conclude_ready(self, title: str = DONE, background: str = "") -> None:
+        """Ends the story by counting the Pods that are ready."""
+        ready = [pod for each in self.workloads for pod in each.ready]
+        sentence = (
+            localized(
+                "{name} now has {pods} ready, on {nodes}. That took {time}.",
+                "{time} 만에 {name}의 {pods}가 {nodes}에서 준비되었습니다.",
+            )
+            if len(self.workloads) == 1
+            else localized(
+                "{name} now have {pods} ready. That took {time}.", "{time} 만에 {name}의 {pods}가 준비되었습니다."
+            )
+        )
+        parts = {"name": names(each.name for each in self.workloads), "pods": has_pods(len(ready)), "time": self.took}
+        if not ready:
+            sentence = localized("{name} has no running Pods.", "{name}에는 실행 중인 Pod가 없습니다.")
+        filled = sentence.filled(parts | {"nodes": names(nodes_of(ready) or ["-"])})
+        self.conclude(title, both(filled, self.recovery()), background)
+
+
+class InjectionTeller(Storyteller):
+    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+        super().__init__(sources, story)
+        self.fault, story.title = fault, fault.title
+
+    @classmethod
+    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+        return True

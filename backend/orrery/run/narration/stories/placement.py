@@ -1,0 +1,184 @@
+"""The steps of a scheduling decision. A Pod that fits gets them only where its creation is the subject."""
+
+from orrery.kernel import localized
+from orrery.machinery.quantity import milli
+from orrery.run.narration.stories.preemption import preempting, room_made
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.wording import fitting, short
+from orrery.run.words.names import pod_name
+from orrery.run.words.scheduling import refusal_words, scorer_words
+from orrery.scheduler.events import SchedulingDecision
+from orrery.scheduler.node_verdict import NodeVerdict
+from orrery.scheduler.reporting.why import deciding_scores
+
+REFUSALS_KEPT = 500
+_FILTERING = ("asks", "filter", "fits", "refused")
+_FILTER = localized("Filter", "필터")
+_ON_FILTERS = localized(
+    "Filters compare what the Pod requests with what other Pods have already requested, not with actual use.",
+    "필터는 실제 사용량이 아니라, 이 Pod의 요청량을 다른 Pod가 이미 요청한 양과 비교합니다.",
+)
+_LEADS = {
+    "NodeResourcesFit": localized(
+        "the smallest share of its CPU and memory is requested", "CPU와 메모리가 요청된 비율이 가장 낮기 때문입니다"
+    ),
+    "NodeResourcesBalancedAllocation": localized(
+        "its CPU and memory stay best balanced with this Pod",
+        "이 Pod를 받아도 CPU와 메모리의 균형이 가장 좋기 때문입니다",
+    ),
+    "ImageLocality": localized("it already has the image", "이미지를 이미 갖고 있기 때문입니다"),
+    "PodTopologySpread": localized(
+        "it spreads the replicas most evenly", "레플리카가 가장 고르게 퍼지는 곳이기 때문입니다"
+    ),
+    "NodeAffinity": localized("the Pod prefers its labels", "Pod가 선호하는 레이블을 갖고 있기 때문입니다"),
+    "InterPodAffinity": localized(
+        "the Pod prefers the neighbours there", "Pod가 선호하는 이웃 조건에 가장 잘 맞기 때문입니다"
+    ),
+    "TaintToleration": localized(
+        "other nodes have taints that the Pod avoids", "다른 노드에는 Pod가 피하려는 테인트가 있기 때문입니다"
+    ),
+}
+
+
+class PlacementSteps:
+    """`refusals` says for each Pod that does not fit why not. `followed` is the uid of the steps' Pod."""
+
+    def __init__(self, sources: StorySources, story: LiveStory) -> None:
+        self._sources, self._story = sources, story
+        self.is_subject = False
+        self.refusals: dict[str, str] = {}
+        self.followed = ""
+
+    def decided(self, event: SchedulingDecision) -> None:
+        self.refusals.pop(event.uid, None)
+        if event.failed or not event.nodes:
+            return
+        if event.selected is None:
+            self._refused(event)
+        elif self._story.has("preempt") and event.uid == self.followed:
+            self._story.tell(room_made(event))
+        elif self.is_subject and not self.followed:
+            self.followed = event.uid
+            self._tell(self._filter(event), event, _FILTERING)
+            if event.feasible > 1:
+                self._tell(_score(event, event.selected), event, ("score", "lot", "choice"))
+
+    def _refused(self, event: SchedulingDecision) -> None:
+        cause = self._why_none(event)
+        if len(self.refusals) < REFUSALS_KEPT:
+            self.refusals[event.uid] = cause
+        is_first = not self.followed
+        if is_first or (event.preemption is not None and not self._story.has("preempt")):
+            self.followed = event.uid
+        if is_first and self._story.state == "running":
+            sentence = localized(
+                "The scheduler looks for a node for {pod}, but {cause}.",
+                "스케줄러가 {pod}의 노드를 찾지만 {cause}.",
+                pod=short(pod_name(event.pod)), cause=cause,
+            )
+            self._tell(
+                StepText("filter", _FILTER, sentence, _ON_FILTERS, "wait", [f"pod:{event.uid}"]), event, _FILTERING
+            )
+        if event.preemption is not None and event.preemption.victims and event.uid == self.followed:
+            self._tell(preempting(event, event.preemption), event, ("preemption",))
+
+    def _tell(self, text: StepText, event: SchedulingDecision, kinds: tuple[str, ...]) -> None:
+        moments = self._sources.moments.since(event.time_ns)
+        ends = (each.to_ns for each in moments if each.event == event.id and each.kind in kinds)
+        if not self._story.has(text.key):
+            self._story.tell(text, until_ns=max(ends, default=0))
+
+    def _refused_workers(self, event: SchedulingDecision) -> list[NodeVerdict]:
+        return [each for each in event.nodes if not each.passed and self._sources.is_worker(each.node)]
+
+    def _why_none(self, event: SchedulingDecision) -> str:
+        """Returns a clause. It names what the Pod requests if that is in the way on all workers that would take it."""
+        refused = self._refused_workers(event) or list(event.nodes)
+        reasons = [reason for each in refused for verdict in each.filters[-1:] for reason in verdict.reasons]
+        requests = dict(event.requests)
+        amounts = {
+            "Insufficient cpu": f"{milli(requests.get('cpu', '0')) / 1000:g} CPU",
+            "Insufficient memory": localized(
+                "{amount} of memory", "메모리 {amount}", amount=requests.get("memory", "")
+            ),
+        }
+        for reason, amount in amounts.items():
+            if reasons.count(reason) == len(refused):
+                return localized(
+                    "no worker has the requested {amount} left",
+                    "요청한 {amount}만큼 여유가 있는 워커가 없습니다",
+                    amount=amount,
+                )
+        return localized(
+            "every worker is ruled out ({reasons})", "모든 워커가 제외됩니다({reasons})", reasons=_reasons(refused)
+        )
+
+    def _filter(self, event: SchedulingDecision) -> StepText:
+        refused = self._refused_workers(event)
+        sentence: str
+        if event.feasible == 1:
+            sentence = localized(
+                "The scheduler sees a Pod without a node. Only {node} can take it, so no scores are needed.",
+                "스케줄러가 노드 없는 Pod를 발견합니다. {node}만 받을 수 있어 점수는 매기지 않습니다.",
+                node=short(event.selected or ""),
+            )
+        elif not refused and event.evaluated == event.all_nodes:
+            sentence = localized(
+                "The scheduler sees a Pod without a node. All {count} workers have room for it.",
+                "스케줄러가 노드 없는 Pod를 발견합니다. 워커 {count}개 모두 자리가 있습니다.",
+                count=event.feasible,
+            )
+        else:
+            sentence = localized(
+                "The scheduler sees a Pod without a node, and finds {count} nodes that can take it.",
+                "스케줄러가 노드 없는 Pod를 발견하고, 받을 수 있는 노드 {count}개를 찾습니다.",
+                count=event.feasible,
+            )
+        if refused:
+            sentence = fitting(
+                localized(
+                    "{found} Ruled out: {reasons}.",
+                    "{found} 제외 사유: {reasons}.",
+                    found=sentence, reasons=_reasons(refused),
+                ),
+                sentence,
+            )
+        return StepText("filter", _FILTER, sentence, _ON_FILTERS, about=[f"pod:{event.uid}"])
+
+
+def _reasons(refused: list[NodeVerdict]) -> list[str]:
+    """Returns the most common reasons for which filters have refused nodes."""
+    words = [refusal_words(each.filters[-1]) for each in refused if each.filters]
+    return sorted(dict.fromkeys(words), key=lambda each: -words.count(each))[:3]
+
+
+def _score(event: SchedulingDecision, node: str) -> StepText:
+    scored = [each for each in event.nodes if each.total is not None]
+    plugins = [*deciding_scores(node, scored)] if any(each.node == node for each in scored) else []
+    sentence: str
+    if event.ties > 1:
+        sentence = localized(
+            "{count} workers tie for the highest score, so the scheduler picks one at random: {node}.",
+            "워커 {count}개가 최고점으로 같아 스케줄러가 무작위로 {node}(을/를) 고릅니다.",
+            count=event.ties, node=short(node),
+        )
+    elif len(plugins) == 1 and plugins[0] in _LEADS:
+        sentence = localized(
+            "{node} scores highest, because {lead}.",
+            "{node}의 점수가 가장 높습니다. {lead}.",
+            node=short(node), lead=_LEADS[plugins[0]],
+        )
+    else:
+        sentence = localized(
+            "{node} has the highest total score. What decides: {scores}.",
+            "{node}의 합계 점수가 가장 높습니다. 결정적인 항목: {scores}.",
+            node=short(node), scores=[scorer_words(each, 0)[0] for each in plugins[:3]],
+        )
+    background = localized(
+        "Several plugins score each node that passed the filters, and the highest sum wins.",
+        "필터를 통과한 노드마다 여러 플러그인이 점수를 매기고, 합계가 가장 높은 노드가 선택됩니다.",
+    )
+    return StepText(
+        "score", localized("Score", "점수"), sentence, background, about=[f"host:{node}", f"pod:{event.uid}"]
+    )

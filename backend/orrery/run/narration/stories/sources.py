@@ -1,0 +1,52 @@
+"""The projections that stories are built from."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from orrery.cluster import Cluster
+from orrery.machinery.objects import Object, node_name_of
+from orrery.machinery.resources import NODES, PODS
+from orrery.run.diagnosis.chains.inquiry import WhyInquiry
+from orrery.run.diagnosis.faults.control_plane import ControlPlane
+from orrery.run.diagnosis.services.availability import Availability
+from orrery.run.diagnosis.stalls.outages import Outages
+from orrery.run.facts.causal.log import FactLog
+from orrery.run.facts.etcd.quorum import Quorum
+from orrery.run.facts.objects.reports import Reports
+from orrery.run.facts.objects.stored import Objects
+from orrery.run.facts.traffic.dependencies import Dependencies
+from orrery.run.narration.moments.log import MomentLog
+
+
+@dataclass(frozen=True, slots=True)
+class StorySources:
+    cluster: Cluster
+    objects: Objects
+    facts: FactLog
+    moments: MomentLog
+    inquire: Callable[[], WhyInquiry]
+    reports: Reports
+    availability: Availability
+    outages: Outages
+    quorum: Quorum
+    control_plane: ControlPlane
+    dependencies: Dependencies
+
+    @property
+    def now_ns(self) -> int:
+        return self.cluster.kernel.now_ns
+
+    def node(self, name: str) -> Object | None:
+        stored = self.objects.get(NODES, "", name)
+        return stored.document if stored is not None else None
+
+    def pods_on(self, *nodes: str) -> list[Object]:
+        return [pod.document for pod in self.objects.all_of(PODS) if node_name_of(pod.document) in nodes]
+
+    def is_on(self, host: str) -> bool:
+        found = self.cluster.kernel.hosts.get(host)
+        return found is not None and found.up
+
+    def is_worker(self, host: str) -> bool:
+        found = self.cluster.kernel.hosts.get(host)
+        return found is not None and found.role == "worker"

@@ -1,0 +1,242 @@
+"""What the tellers of all kinds of story share: their workloads, obstacles, outages and endings."""
+
+from collections.abc import Sequence
+
+from orrery.kernel import SECOND, TraceEvent, localized
+from orrery.run.diagnosis.causes.sentences import with_causes
+from orrery.run.diagnosis.services.downtime import Downtime
+from orrery.run.narration.stories.commands import PersonCommand
+from orrery.run.narration.stories.obstacles import CRASHES, StoryObstacle, obstacle_of
+from orrery.run.narration.stories.placement import PlacementSteps
+from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.wording import as_sentence, called, duration, fitting, pod_addresses
+from orrery.run.narration.stories.workload import MOST_FOLLOWED, FollowedWorkload
+from orrery.run.narration.summaries.harm import Harm, harm_of, matters
+from orrery.scheduler.events import SchedulingDecision
+
+CONFIRMS_NS = 2 * SECOND  # an obstacle or an outage is named once it has lasted so long
+STEADY_NS = 15 * SECOND  # after crashes, Pods have to stay ready so long
+SLOW_NS = 12 * SECOND  # after so long without a step, a story says what takes the time
+PATIENCE_NS = 420 * SECOND  # and after so long it no longer expects an end
+RECOVERS_NS = 5 * SECOND
+MOST_DOWNTIMES = 100
+OUTAGE = "outage"
+BLOCKED = localized("Blocked", "막힘")
+WAITING = localized("Waiting", "대기")
+RECOVERED = localized("Recovered", "복구")
+DONE = localized("Done", "완료")
+STORED = localized("Stored", "저장")
+_OUTAGE = localized("Outage", "서비스 중단")
+
+
+class Storyteller:
+    """Tells one kind of story. A subclass adds steps in `advance`, and ends the story with `conclude`."""
+
+    def __init__(self, sources: StorySources, story: LiveStory) -> None:
+        self.sources, self.story = sources, story
+        self.workloads: list[FollowedWorkload] = []
+        self.placement = PlacementSteps(sources, story)
+        self.is_latest = True
+        self._downtimes: dict[int, Downtime] = {}  # that the story has caused
+        self._earlier = [each for each in sources.availability.lasting() if not each.is_starting]  # that it may end
+        self._seen: tuple[str, int] = ("", 0)  # the key of the obstacle, and since when it is there
+        self._troubled_ns = 0  # when a workload was last seen incomplete
+
+    # -- for subclasses
+
+    def advance(self) -> None:
+        raise NotImplementedError
+
+    def command_went_on(self, command: PersonCommand) -> None:
+        """Called when the story's command has written something more."""
+
+    def on_event(self, event: TraceEvent) -> None:
+        """Called with new flows, scheduling decisions, changes of containers and the events of elections."""
+        if not isinstance(event, SchedulingDecision) or self.story.state == "done":
+            return
+        if any(each.may_own(event.pod, event.uid) for each in self.workloads):
+            self.placement.decided(event)
+
+    def stuck(self, workload: FollowedWorkload, obstacle: StoryObstacle) -> str:
+        """Returns the sentence for an obstacle that time does not remove."""
+        if obstacle.key == "unschedulable" and obstacle.pod is not None:
+            return localized(
+                "{pod} stays Pending until the cluster changes, because {cause}.",
+                "{cause}. 클러스터가 바뀔 때까지 {pod}(은/는) Pending으로 남습니다.",
+                pod=called(obstacle.pod), cause=obstacle.cause,
+            )
+        return localized(
+            "{name} is stuck, because {cause}.",
+            "{name}(이/가) 더 진행하지 못합니다. {cause}.",
+            name=workload.name, cause=obstacle.cause,
+        )
+
+    # -- looking
+
+    def look(self) -> None:
+        for workload in self.workloads:
+            workload.refresh()
+        self._note_downtimes()
+        if self.story.state == "done":
+            self.look_back()
+        else:
+            self.advance()
+        is_told = self.story.has(OUTAGE) and self.story.state != "done"
+        services = [each.service for each in self._downtimes.values() if is_told and each.until_ns is None]
+        self.story.explain((*self.own_outages(), *dict.fromkeys(f"problem/{each}" for each in services)))
+
+    def look_back(self) -> None:
+        """Called for a while after the end, because a Pod may crash only after it has become ready."""
+        if not self.tell_outage(is_lasting=True):
+            self.tell_obstacle(only_lasting=True)
+
+    def own_outages(self) -> tuple[str, ...]:
+        """Returns the ids of the control plane's outages that the story tells."""
+        return ()
+
+    def follow(self, workloads: Sequence[FollowedWorkload]) -> None:
+        known = {each.uid for each in self.workloads}
+        self.workloads = [*self.workloads, *(each for each in workloads if each.uid not in known)][:MOST_FOLLOWED]
+
+    @property
+    def took(self) -> str:
+        return duration(self.sources.now_ns - self.story.began_ns)
+
+    # -- outages
+
+    def _note_downtimes(self) -> None:
+        lasting = [each for each in self.sources.availability.lasting() if not each.is_starting]
+        for each in sorted(lasting, key=lambda each: bool(each.because)):
+            inputs = [flow for cause in each.all_causes for flow in cause.inputs]
+            is_blamed = any(flow in self.story.flows for flow in inputs)
+            is_new = each.from_ns >= self.story.began_ns
+            follows = any(own.service == each.because and own.until_ns is None for own in self._downtimes.values())
+            if (is_blamed or (is_new and follows)) and matters(each, self.sources.now_ns):
+                self._downtimes[each.number] = each
+        while len(self._downtimes) > MOST_DOWNTIMES:
+            del self._downtimes[next(iter(self._downtimes))]
+
+    def harm(self) -> Harm | None:
+        """Returns the lasting trouble that the story has caused for Services."""
+        return self._harm_of([each for each in self._downtimes.values() if each.until_ns is None])
+
+    def _harm_of(self, downtimes: list[Downtime]) -> Harm | None:
+        found = [each for each in downtimes if self.sources.availability.is_judged(each)]
+        own = [each for each in found if not each.service.startswith("kube-system/")]
+        return harm_of(own, self.sources.availability.services)
+
+    def outage(self) -> Harm | None:
+        """Returns the harm if a Service is down altogether."""
+        harm = self.harm()
+        return harm if harm is not None and harm.is_outage else None
+
+    def tell_outage(self, *, is_lasting: bool = False) -> bool:
+        """Tells that Services fail because of the story, and returns whether they do. If the trouble `is_lasting`, the
+        story waits for its end."""
+        harm = self.harm()
+        if harm is None or not (harm.is_outage or is_lasting):
+            return False
+        since_ns = max(self._troubled_ns, min(each.from_ns for each in harm.downtimes))
+        if is_lasting and self.sources.now_ns - since_ns < CONFIRMS_NS:  # the nodes' rules follow a ready Pod late
+            return True
+        about = [f"object:object/services/{each.service}" for each in harm.downtimes]
+        sentence = harm_sentence(harm)
+        text = StepText(OUTAGE, _OUTAGE, sentence, "" if sentence == harm.texts[0] else harm.texts[0], "bad", about)
+        if is_lasting:
+            self.story.block(text)
+        elif not self.story.has(OUTAGE):
+            self.story.tell(text)
+        return True
+
+    def recovery(self) -> str:
+        """Returns how long an outage has lasted that the story has caused or ended; "" if none is over."""
+        down = {each.service for each in self.sources.availability.lasting() if each.state != "partly"}
+        known = {each.number: each for each in (*self._earlier, *self._downtimes.values())}
+        harm = self._harm_of([each for each in known.values() if each.service not in down])
+        if harm is None or not harm.is_outage or harm.span_ns is None:
+            return ""
+        return localized(
+            "{name} came back after {time}.",
+            "{name}(이/가) {time} 만에 복구되었습니다.",
+            name=harm.subject, time=duration(harm.span_ns),
+        )
+
+    def has_recovered(self) -> bool:
+        """Whether the outages that were there before the story are over, or have had their time to end."""
+        return self.story.quiet_ns >= RECOVERS_NS or all(each.until_ns is not None for each in self._earlier)
+
+    # -- endings
+
+    def tell_obstacle(self, *, only_lasting: bool = False) -> bool:
+        """Tells why the first incomplete workload does not go on, and returns whether there is one."""
+        workload = next((each for each in self.workloads if not each.is_gone and not self.is_settled(each)), None)
+        if workload is None or workload.document is None:
+            self._seen = ("", 0)
+            return False
+        now_ns = self._troubled_ns = self.sources.now_ns
+        is_slow = self.story.quiet_ns >= SLOW_NS and not only_lasting
+        if self.story.quiet_ns >= SECOND // 2:
+            self._name_obstacle(
+                workload, obstacle_of(self.sources.inquire(), workload.document, self.placement.refusals), is_slow
+            )
+        if self.story.state == "running" and now_ns - self.story.steps[-1].time_ns > PATIENCE_NS:
+            self.story.block(StepText("slow", WAITING, _still_short(workload), tone="wait", about=[workload.address]))
+        return True
+
+    def is_settled(self, workload: FollowedWorkload) -> bool:
+        return workload.is_complete
+
+    def _name_obstacle(self, workload: FollowedWorkload, obstacle: StoryObstacle | None, is_slow: bool) -> None:
+        if obstacle is None:
+            return
+        if self._seen[0] != obstacle.key:
+            self._seen = (obstacle.key, self.sources.now_ns)
+        about = [*pod_addresses([obstacle.pod] if obstacle.pod else ()), workload.address]
+        is_retry = self.story.latest_key == CRASHES and obstacle.pod is not None and obstacle.key != "unschedulable"
+        if self.sources.now_ns - self._seen[1] < CONFIRMS_NS or is_retry:
+            return
+        if obstacle.is_lasting:
+            sentence = fitting(self.stuck(workload, obstacle), as_sentence(obstacle.cause), _still_short(workload))
+            self.story.block(StepText(obstacle.key, BLOCKED, sentence, obstacle.background, "bad", about))
+        elif is_slow and self.story.state == "running" and not self.story.has("slow"):
+            sentence = fitting(as_sentence(obstacle.cause), _still_short(workload))
+            self.story.tell(StepText("slow", WAITING, sentence, obstacle.background, "wait", about))
+
+    def is_over(self) -> bool:
+        """Returns whether the workloads are complete and the Services up; otherwise it tells what is in the way."""
+        if self.tell_obstacle() or self.tell_outage(is_lasting=True):
+            return False
+        return not self.story.has(CRASHES) or self.sources.now_ns - self._troubled_ns >= STEADY_NS
+
+    def conclude(self, title: str, sentence: str, background: str = "", about: Sequence[str] = ()) -> None:
+        things = about or [each.address for each in self.workloads]
+        self.story.end(StepText("result", title, sentence, background, "ok", things))
+
+    def end_if_deleted(self) -> bool:
+        """Ends the story if somebody has deleted all of its workloads, and returns whether they have."""
+        if not self.workloads or not all(each.is_gone for each in self.workloads):
+            return False
+        sentence = localized(
+            "{name} has been deleted in the meantime.",
+            "그사이 {name}(이/가) 삭제되었습니다.",
+            name=self.workloads[0].name,
+        )
+        self.story.end(StepText("result", localized("Deleted", "삭제됨"), sentence))
+        return True
+
+    def is_about(self, uid: str) -> bool:
+        """Whether a later change of this object replaces the story's own goal."""
+        return False
+
+
+def harm_sentence(harm: Harm) -> str:
+    return fitting(harm.texts[0], with_causes(harm.title, harm.causes[:1]), with_causes(harm.title, ()))
+
+
+def _still_short(workload: FollowedWorkload) -> str:
+    return localized(
+        "{name} has {ready} of {wanted} Pods ready, and is still waiting for the rest.",
+        "{name}의 Pod {wanted}개 중 {ready}개가 준비되었고, 나머지는 아직 기다리는 중입니다.",
+        name=workload.name, ready=len(workload.ready), wanted=workload.wanted,
+    )
