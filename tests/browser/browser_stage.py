@@ -265,6 +265,10 @@ class Stage:
         text: str = self.part("narration").inner_text()
         return text
 
+    def is_held(self) -> bool:
+        """Whether the screen stands still in a story."""
+        return self.part("story-hold").get_attribute("aria-pressed") == "true"
+
     def state(self, component: str) -> str:
         found: str = self.part(f"component-{component}").get_attribute("data-state") or ""
         return found

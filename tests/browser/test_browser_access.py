@@ -186,3 +186,25 @@ def test_a_student_who_opens_an_exercise_stays_there_while_the_lesson_moves_on(e
     held[0].continue_()
     student.wait("the exercise is open", student.part("lab").count)
     presenter.send("end")
+
+
+@pytest.mark.long
+def test_a_follower_sees_the_presenters_step_and_another_viewer_holds_only_their_screen(
+    enter: Enter, classroom: LiveServer
+) -> None:
+    secret = re.findall("#present=([\\w-]+)", classroom.log.read_text())[-1]
+    presenter, follower, other = enter(f"present={secret}"), enter("/"), enter("/")
+    for each in (presenter, other):
+        each.page.evaluate("window.readsAlong = true")
+    presenter.go("overview")
+    presenter.part("create-pod").click()
+    presenter.expect(lambda: "stores the Pod" in presenter.narration())
+    for key, said in (("PageDown", "stores the Pod"), ("PageDown", "without a node"), ("PageUp", "stores the Pod")):
+        presenter.page.keyboard.press(key)
+        presenter.expect(lambda said=said: said in presenter.narration() and presenter.is_held())
+        follower.expect(lambda said=said: said in follower.narration() and follower.now_ns() == presenter.now_ns())
+    other.page.keyboard.press("PageDown")
+    other.expect(lambda: "without a node" in other.narration() and other.is_held())
+    presenter.page.keyboard.press(" ")
+    follower.expect(lambda: "is running on" in follower.narration() and "is running on" in presenter.narration())
+    assert "without a node" in other.narration()

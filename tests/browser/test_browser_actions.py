@@ -58,7 +58,7 @@ def test_a_pod_offers_its_logs_its_faults_and_the_actions_of_its_deployment(stag
     clicks(stage, "pod:api", "menu-owner-new-version")
     stage.expect(lambda: "api:1.1" in stored(stage, "deployments", "api"))
     clicks(stage, "open-object:object/services/shop/api", "menu-owner-more", "menu-owner-pause-rollout")
-    stage.expect(lambda: "The rollout of api is paused" in stage.narration())
+    stage.expect(lambda: "Deployment api is paused" in stage.narration())
     clicks(stage, "pod:cart", "menu-owner-more", "menu-owner-expose", name="outside")
     stage.expect(lambda: "targetPort: 8080" in stored(stage, "services", "outside"))
     clicks(stage, "pod:cart", "menu-more-faults", "menu-leak-memory")

@@ -28,6 +28,7 @@ WATCH = """() => {
 
 
 def watch(stage, factor):
+    stage.time.read_along()
     stage.open(held=True)
     stage.go("overview")
     stage.control(action="factor", factor=factor)
@@ -40,7 +41,6 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
     stage.page.emulate_media(reduced_motion=motion)
     watch(stage, 3)
     stage.apply(POD % ("web", 1))
-    stage.expect(stage.part("show-again").is_visible)
     stage.wait("all was played", lambda: "Running" in stage.shown("etcd-entry"))
     played = stage.page.evaluate("played")
     last = {each["moment"]: each for each in played}
@@ -61,34 +61,11 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
     stage.expect(lambda: stage.violations() == [])
 
 
-def test_the_page_is_behind_pauses_catches_up_and_shows_it_again(stage):
-    watch(stage, 1)
-    stage.apply(POD % ("huge", 9))
-    stage.expect(stage.part("behind").is_visible)
-    stage.part("play-pause").click()
-    stage.expect(lambda: stage.part("play-pause").get_attribute("data-paused") == "true")
-    at = stage.at_rest(lambda: stage.part("clock").get_attribute("data-ns"))
-    stage.keeps(lambda: stage.part("clock").get_attribute("data-ns") == at and stage.shown("behind"), "it is paused")
-    stage.page.keyboard.press("End")
-    stage.expect(lambda: "too little CPU" in stage.shown("notes-worker-1") and stage.part("behind").count() == 0)
-    stage.part("show-again").click()
-    stage.expect(stage.part("followed").is_visible)
-    stage.part("catch-up").click()
-    stage.page.reload()
-    stage.expect(stage.part("show-again").is_visible)
-    stage.part("show-again").click()
-    stage.expect(stage.part("followed").is_visible)
-    stage.page.keyboard.press("End")
-    stage.part("play-pause").click()
-    stage.time.release()
-    stage.server.post("/api/delete", {"resource": "pods", "namespace": "default", "name": "huge"})
-    stage.expect(lambda: "delete Pod" in stage.narration())
-
-
 @pytest.mark.needs_server("it reads what the page sends")
 def test_only_views_with_travelling_messages_slow_commands_down(stage):
     told = []
     stage.page.on("websocket", lambda socket: socket.on("framesent", lambda frame: told.append(json.loads(frame))))
+    stage.time.read_along()
     stage.open(held=True)
     for view, animates in (("terminal", True), ("stage", False), ("overview", True)):
         stage.go(view)

@@ -102,13 +102,12 @@ def test_a_reset_slider_repairs_its_fault_and_disk_faults_can_be_undone(stage: S
     stage.part("slide-skew-clock").focus()
     stage.page.keyboard.press("ArrowRight")
     stage.wait("the clock of cp-2 is marked as wrong", stage.part("ail-skew-cp-2").count)
-    stage.wait("the timeline marks the fault", stage.part("mark-fault").count)
-    stage.advance(2)  # the timeline leaves out a mark that is too close to the next one
+    stage.wait("the timeline marks the fault", stage.part("timeline-step").count)
     stage.page.keyboard.press("ArrowLeft")
     stage.wait("the narration reports the repair", lambda: "The clock on cp-2 is correct again" in stage.narration())
     stage.wait("the clock of cp-2 is right again", lambda: not stage.part("ail-skew-cp-2").count())
-    stage.wait("the timeline marks the repair", stage.part("mark-heal").count)
-    stage.expect(lambda: stage.part("mark-fault").count() <= 1 and "None." in stage.text("fault-panel"))
+    stage.wait("the timeline marks the repair", lambda: "correct again" in stage.shown("timeline-step"))
+    stage.expect(lambda: "None." in stage.text("fault-panel"))
 
     disk = {"lose-writes-disk": "lies", "tear-disk": "tears", "corrupt-disk": "damaged"}
     for fault, ail in disk.items():

@@ -172,3 +172,27 @@ def test_deleting_a_namespace_deletes_everything_in_it(kubectl: Kubectl) -> None
     kubectl.ok("delete", "namespace", "short", KUBECTL_TIMEOUT)
     assert "NotFound" in kubectl.fails("get", "namespace", "short")
     assert "gone" not in kubectl.ok("get", "deployments,pods", "-A")
+
+
+@pytest.mark.long
+def test_each_command_has_the_same_story_as_in_the_terminal(server: LiveServer, kubectl: Kubectl) -> None:
+    def stories() -> list[list[str]]:
+        last = server.get("/api/recording")[1]["chapters"][-1]["number"]
+        chapter = server.get(f"/api/recording/{last}")[1]
+        changes = (change["record"] for batch in chapter["batches"] for change in batch["changes"])
+        records = (*chapter["snapshot"]["records"], *filter(None, changes))
+        found = {each["id"]: each for each in records if each["type"] == "narrative"}
+        return [[each["title"]["en"], each["state"]] for each in found.values()]
+
+    server.begin_again()
+    server.real_time(5)
+    expected = []
+    for arguments, title in (
+        (("apply", "-f", "-"), "Create Deployment web and 1 more"),
+        (("scale", "deployment", "web", "--replicas=4"), "Scale web from 2 to 4"),
+        (("drain", "worker-1", "--ignore-daemonsets"), "Drain worker-1"),
+    ):
+        kubectl.ok(*arguments, text=WEB)
+        kubectl.ok("get", "pods")
+        expected.append([title, "done"])
+        until(lambda: stories() == expected, lambda: f"{expected}, and not {stories()}")

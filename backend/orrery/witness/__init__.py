@@ -7,6 +7,7 @@
     world         one run with all of these, and what its page was told
     checks        the claims that must hold in one run
     reasons       the claims about the components' reasons
+    endings       the claim about the endings of stories
     profile       one seed: the run, its replay without the blamed inputs, and "Try again"
     mutants       planted bugs in the diagnosis
 

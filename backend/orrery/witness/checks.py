@@ -28,7 +28,7 @@ def broken_in(world: WitnessedRun) -> list[BrokenInvariant]:
     found = [BrokenInvariant("NoCrash", text) for text in errors]
     for service in world.application.services:
         found += _states(world, service)
-    return [*found, *_closing_lines(world), *_countdowns(world), *world.reasons.broken.values()]
+    return [*found, *_closing_lines(world), *_countdowns(world), *world.reasons.broken.values(), *world.endings.broken]
 
 
 def _requests(world: WitnessedRun, service: str) -> list[WitnessedRequest]:

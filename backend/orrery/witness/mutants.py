@@ -7,6 +7,7 @@ from orrery.controllers.controller import Controller
 from orrery.node.traffic.forecast import Daemons
 from orrery.run.diagnosis.faults.origins import Origins
 from orrery.run.facts.reach.services import ServiceReach
+from orrery.run.narration.stories.teller import Storyteller
 from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 
 
@@ -34,6 +35,10 @@ def reasons_are_never_withdrawn() -> Planted:
     return swap(Reporter, report=lambda self, about, reason: reason and report(self, about, reason))
 
 
+def stories_end_too_soon() -> Planted:
+    return swap(Storyteller, is_over=lambda self: True)
+
+
 DIAGNOSIS_MUTANTS = {
     mutant.name: mutant
     for mutant in (
@@ -49,5 +54,6 @@ DIAGNOSIS_MUTANTS = {
         ),
         Mutant(controllers_give_no_reasons, "no controller says why it waits", profile="diagnosis", first=1),
         Mutant(reasons_are_never_withdrawn, "a reason outlasts its cause", profile="diagnosis", first=1),
+        Mutant(stories_end_too_soon, "a story reports success without waiting for it", profile="diagnosis", first=1),
     )
 }

@@ -17,7 +17,7 @@ from orrery.witness.world import AFTER_S, WitnessedRun
 
 ROLLS_OUT_S = 60
 OUTAGES, UNKNOWN, OFFERS, IN_VAIN = "outages", "outages of unknown cause", "offers to try again", "offers in vain"
-SHORT = "looks at short workloads"
+SHORT, ENDINGS, JUDGED = "looks at short workloads", "endings of stories", "endings with a checked claim"
 MOST_PERCENT = 5  # of outages whose cause is unknown, and of offers in vain
 LEAST_JUDGED = 20  # of fewer, a share says nothing
 
@@ -43,7 +43,7 @@ def run(seed: int, members: int = 3, script: Sequence[ScriptedFault] | None = No
     if known and not broken:
         broken += _without_blamed(world, members, script, max(known, key=length_ns))
     facts = {"requests": len(world.witness.requests) if world.witness else 0, OUTAGES: len(outages)}
-    facts[SHORT] = world.reasons.short
+    facts |= {SHORT: world.reasons.short, ENDINGS: world.endings.endings, JUDGED: world.endings.judged}
     facts[UNKNOWN] = len(outages) - len(known)
     if (offer := _last_offer(world)) is not None and not broken:
         facts |= {OFFERS: 1, IN_VAIN: int(not _helps(world, members, script, offer))}

@@ -13,6 +13,7 @@ from orrery.records.frames import Record
 from orrery.run.simulation import Simulation
 from orrery.simtest.script import ScriptedFault
 from orrery.witness.applications import NAMESPACE, application_of
+from orrery.witness.endings import EndingWitness
 from orrery.witness.mishaps import CLICKS, KINDS, Mishap, Saboteur, random_mishaps
 from orrery.witness.reasons import ReasonWitness
 from orrery.witness.requests import Witness
@@ -41,6 +42,9 @@ class WitnessedRun:
         self.application = application_of(seed)
         self.witness = Witness(run, self.application) if has_witness else None
         self.reasons = ReasonWitness(run)
+        self.endings = EndingWitness(run)
+        if has_witness:
+            _ = run.history  # stories need the causes of events
         self.seconds: list[Second] = []
         self.flows: dict[int, ScriptedFault] = {}
         self._effective: set[int] = set()  # flows that have injected a fault or written to etcd

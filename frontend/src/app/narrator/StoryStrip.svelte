@@ -140,7 +140,7 @@
   .step {
     position: relative;
     gap: var(--space-6);
-    border-radius: var(--radius-card);
+    border-radius: var(--radius-pill);
     font-weight: 500;
   }
 

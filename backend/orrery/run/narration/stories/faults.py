@@ -1,6 +1,6 @@
 """A fault or a repair, with the state of the cluster before and after it."""
 
-from functools import cached_property
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from orrery.kernel import FlowStarted, LocalizedText, localized
@@ -10,6 +10,7 @@ from orrery.records.consensus import QuorumRecord
 from orrery.run.diagnosis.faults.control_plane import LEADERS
 from orrery.run.facts.machines.open_faults import is_repair
 from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.stories.wording import short
 from orrery.run.words.fault_texts import FAULT_TEXTS
 from orrery.run.words.names import component_name, cut, pod_name
 
@@ -52,16 +53,25 @@ class InjectedFault:
         self._sources, self.start = sources, start
         self.name, self.subject = start.title.partition(" ")[0], start.subject
         self.is_repair = is_repair(self.name)
-        self.before = condition_of(sources)
+        self.before = self.after = condition_of(sources)
         self.outages = [each.id for each in sources.outages.lasting()]  # from before
 
-    @cached_property
-    def after(self) -> ClusterCondition:
-        return condition_of(self._sources)
+    def look(self) -> None:
+        """Compares the cluster again, because some faults take effect late."""
+        self.after = condition_of(self._sources)
 
     @property
     def hits_container(self) -> bool:
         return self.name in FAULTS and FAULTS[self.name].target == "container"
+
+    def place(self, nodes: Sequence[str]) -> str:
+        """Returns one name for the nodes that it hits, so that a sentence about them is in the singular."""
+        if self.name.endswith("-zone"):
+            return short(self.subject)
+        first, more = short(nodes[0]), len(nodes) - 1
+        return (
+            localized("{name} (with {more} more)", "{name} 외 {more}개 노드", name=first, more=more) if more else first
+        )
 
     @property
     def title(self) -> str:
@@ -78,6 +88,8 @@ class InjectedFault:
     def _filled(self, text: LocalizedText) -> str:
         if self.hits_container:
             subject = pod_name(self.subject.split("/")[1])
+        elif self.name == "partition":
+            subject = cut(" ".join(self.subject.split()).replace("/", "|"))
         else:
             subject = cut(self.subject.replace("|", " – ")) if "|" in self.subject else component_name(self.subject)
         return text.filled({"subject": subject})

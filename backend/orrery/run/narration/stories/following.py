@@ -65,6 +65,7 @@ class Stories:
         self._due_ns = self._rested_ns = self.changes = 0
         self._shape: tuple[object, ...] = ()  # of the story that has changed last
         self.latest: LiveStory | None = None
+        self.listeners: list[Callable[[LiveStory], object]] = []  # get a story when it ends or is blocked
         sources.objects.watch(self._changed)
         store.polls.append(self._begin_fault)
 
@@ -225,6 +226,7 @@ class Stories:
             if story.state == "done" and (not each.teller.is_latest or story.quiet_ns > LOOKS_BACK_NS):
                 self._tellings.remove(each)
             else:
+                each.teller = kinds.successor_of(each.teller)
                 self._call(each, each.teller.look)
 
     def _call(self, telling: _Telling, work: Callable[[], object]) -> None:
@@ -247,6 +249,9 @@ class Stories:
             story.has_changed, before = False, self._shape
             self._shape = (story.id, story.state, story.steps[-1].from_ns, story.steps[-1].to_ns)
             self.changes += self._shape != before
+            if story.state != "running" and story.steps[-1].time_ns == self._sources.now_ns and self._shape != before:
+                for listener in self.listeners:
+                    listener(story)
             self._store.touch(self._sources.now_ns, story.id, story.record)
 
 

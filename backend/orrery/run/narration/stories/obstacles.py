@@ -15,6 +15,7 @@ from orrery.run.facts.workloads.status import PULL_FAILURES, statuses
 from orrery.run.narration.stories.wording import called, image_name, short
 
 CRASHES = "crashes"  # the key of an obstacle that goes away for a moment at each restart
+OTHER = "other"  # and of one that has no short words here
 LONGEST_CAUSE = 105
 NO_API = localized("the API server is not answering", "API 서버가 응답하지 않습니다")
 NO_CONTROLLERS = localized("no controller manager is working", "동작하는 컨트롤러 매니저가 없습니다")
@@ -38,7 +39,7 @@ def obstacle_of(inquiry: WhyInquiry, document: Object, refusals: Mapping[str, st
     if root.outlook in ("settled", "unknown") or isinstance(root.reason, PodsAwaited | ReplicasAwaited | RolloutHeld):
         return None
     pod = next((each.about for each in reversed(chain) if each.about and each.about["kind"] == "Pod"), None)
-    key, cause = _of_control_plane(inquiry, document, pod) or _of_reason(root) or _of_pod(root, pod, refusals)
+    key, cause = _of_control_plane(inquiry, document, pod) or _of_reason(root) or _of_pod(chain, pod, refusals)
     return StoryObstacle(key, cause, answer_of(chain), root.outlook == "blocked" or key == CRASHES, pod)
 
 
@@ -75,23 +76,25 @@ def _of_reason(root: ChainLink) -> tuple[str, str] | None:
     return None
 
 
-def _of_pod(root: ChainLink, pod: Object | None, refusals: Mapping[str, str]) -> tuple[str, str]:
+def _of_pod(chain: list[ChainLink], pod: Object | None, refusals: Mapping[str, str]) -> tuple[str, str]:
+    root = chain[-1]
     if pod is not None and not is_deleting(pod):
         is_refused = (find_condition(pod, "PodScheduled") or {}).get("status") == "False"
         if is_refused and root.about is pod and uid_of(pod) in refusals:
             return "unschedulable", refusals[uid_of(pod)]
         if found := next(filter(None, (_of_container(pod, each) for each in statuses(pod))), None):
             return found
-    key = root.reason.kind if root.reason is not None else "other"
-    if len(root.text) <= LONGEST_CAUSE or pod is None:
-        return key, root.text
+    own = [each for each in chain if each.about is pod or each is root]
+    brief = next((each.text for each in reversed(own) if len(each.text) <= LONGEST_CAUSE), "")
+    if brief or pod is None:
+        return OTHER, brief or root.text
     if dig(pod, "status", "phase") == "Running" and not is_deleting(pod):
         return "not-ready", localized(
             "{pod} is running, but does not become ready",
             "{pod}(이/가) 실행 중이지만 준비 상태가 되지 않습니다",
             pod=called(pod),
         )
-    return key, localized(
+    return OTHER, localized(
         "{pod} stays in the state {status}",
         "{pod}(이/가) {status} 상태에 머물러 있습니다",
         pod=called(pod), status=short(pod_status(pod)),

@@ -6,7 +6,7 @@ from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
 from orrery.run.narration.stories.faults import InjectedFault
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import DONE, Storyteller
+from orrery.run.narration.stories.teller import DONE, OUTAGE, Storyteller
 from orrery.run.narration.stories.wording import both, called, names, short
 from orrery.run.narration.stories.workload import FollowedWorkload, nodes_of
 
@@ -78,6 +78,11 @@ class InjectionTeller(Storyteller):
     def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
         super().__init__(sources, story)
         self.fault, story.title = fault, fault.title
+        self.news = "" if story.steps else fault.sentence  # what the first step has to say about the fault itself
+
+    @property
+    def has_opened(self) -> bool:
+        return self.story.has("opening", OUTAGE)
 
     @classmethod
     def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:

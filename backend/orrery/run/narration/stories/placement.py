@@ -111,7 +111,9 @@ class PlacementSteps:
                     amount=amount,
                 )
         return localized(
-            "every worker is ruled out ({reasons})", "모든 워커가 제외됩니다({reasons})", reasons=_reasons(refused)
+            "no worker will take the Pod ({reasons})",
+            "Pod를 받아 줄 워커가 없습니다({reasons})",
+            reasons=_reasons(refused),
         )
 
     def _filter(self, event: SchedulingDecision) -> StepText:

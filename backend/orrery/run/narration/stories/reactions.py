@@ -36,7 +36,7 @@ class StoryReactions:
         if self._seen == sources.facts.count:
             return
         found = (fact for flow in story.flows for fact in sources.facts.of_flow(flow) if fact.number > self._seen)
-        facts = [fact for fact in found if fact.kind not in ORIGINS and fact.actor != names.API_SERVER]
+        facts = [fact for fact in found if _is_reaction(fact)]
         self._seen = sources.facts.count
         for fact in facts:
             self.last_ns = max(self.last_ns, fact.time_ns)
@@ -48,11 +48,19 @@ class StoryReactions:
             self._teller.follow(workloads_of(sources.objects, pods))
 
     def _tell(self, fact: CausalFact) -> None:
-        actor = fact.actor if fact.actor.startswith("The ") else names.with_article(fact.actor)
-        sentence = as_sentence(localized("{actor} {text}", "{actor}(이/가) {text}", actor=actor, text=fact.text))
+        actor = fact.actor if " on " in fact.actor else names.with_article(fact.actor)
+        said = localized("{actor} {text}", "{actor}(이/가) {text}", actor=actor, text=fact.text)
+        sentence = localized("{statement}.", statement=said) if actor is fact.actor else as_sentence(said)
         if fits(sentence):
             self._actors[fact.actor] = None
             title = localized("Reaction", "반응")
             self._teller.story.tell(
                 StepText(fact.actor, title, sentence, fact.setting, about=[fact.subject] if fact.subject else [])
             )
+
+
+def _is_reaction(fact: CausalFact) -> bool:
+    """The action itself is none, nor is the orderly end of a container, or what happens to the cluster's own Pods."""
+    is_orderly = fact.kind == "exited" and fact.tone != "bad"
+    is_action = fact.kind in ORIGINS or fact.actor == names.API_SERVER
+    return not is_action and not is_orderly and not fact.name.startswith("kube-system/")

@@ -6,7 +6,7 @@ from orrery.kernel import SECOND, TraceEvent, localized
 from orrery.run.diagnosis.causes.sentences import with_causes
 from orrery.run.diagnosis.services.downtime import Downtime
 from orrery.run.narration.stories.commands import PersonCommand
-from orrery.run.narration.stories.obstacles import CRASHES, StoryObstacle, obstacle_of
+from orrery.run.narration.stories.obstacles import CRASHES, OTHER, StoryObstacle, obstacle_of
 from orrery.run.narration.stories.placement import PlacementSteps
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
@@ -16,6 +16,7 @@ from orrery.run.narration.summaries.harm import Harm, harm_of, matters
 from orrery.scheduler.events import SchedulingDecision
 
 CONFIRMS_NS = 2 * SECOND  # an obstacle or an outage is named once it has lasted so long
+RETRIES_NS = 8 * SECOND  # an unusual one only after the first retries, which often succeed
 STEADY_NS = 15 * SECOND  # after crashes, Pods have to stay ready so long
 SLOW_NS = 12 * SECOND  # after so long without a step, a story says what takes the time
 PATIENCE_NS = 420 * SECOND  # and after so long it no longer expects an end
@@ -60,6 +61,12 @@ class Storyteller:
 
     def stuck(self, workload: FollowedWorkload, obstacle: StoryObstacle) -> str:
         """Returns the sentence for an obstacle that time does not remove."""
+        if obstacle.key == CRASHES:
+            return localized(
+                "{cause}, so the kubelet waits longer and longer before each restart.",
+                "{cause}. 그래서 kubelet이 재시작 전에 점점 더 오래 기다립니다.",
+                cause=obstacle.cause,
+            )
         if obstacle.key == "unschedulable" and obstacle.pod is not None:
             return localized(
                 "{pod} stays Pending until the cluster changes, because {cause}.",
@@ -194,7 +201,8 @@ class Storyteller:
             self._seen = (obstacle.key, self.sources.now_ns)
         about = [*pod_addresses([obstacle.pod] if obstacle.pod else ()), workload.address]
         is_retry = self.story.latest_key == CRASHES and obstacle.pod is not None and obstacle.key != "unschedulable"
-        if self.sources.now_ns - self._seen[1] < CONFIRMS_NS or is_retry:
+        confirms_ns = RETRIES_NS if obstacle.key == OTHER else CONFIRMS_NS
+        if self.sources.now_ns - self._seen[1] < confirms_ns or is_retry or obstacle.key == self.story.latest_key:
             return
         if obstacle.is_lasting:
             sentence = fitting(self.stuck(workload, obstacle), as_sentence(obstacle.cause), _still_short(workload))

@@ -24,8 +24,10 @@ def fitting(*texts: str) -> str:
 
 
 def both(first: str, second: str) -> str:
-    """Joins two sentences, or leaves out the second if they are too long together."""
-    return fitting(localized("{first} {second}", first=first, second=second), first) if second else first
+    """Joins two sentences, or leaves out the second if they are too long together. Either may be empty."""
+    if not first or not second:
+        return first or second
+    return fitting(localized("{first} {second}", first=first, second=second), first)
 
 
 def as_sentence(clause: str) -> LocalizedText:

@@ -25,7 +25,9 @@ from orrery.run.narration.stories.story import LiveStory
 from orrery.run.narration.stories.teller import Storyteller
 from orrery.run.narration.stories.wording import short
 
-__all__ = ["changed_again", "is_for_etcd", "is_held_up", "is_refusal", "of_command", "of_election", "of_fault"]
+__all__ = [
+    "changed_again", "is_for_etcd", "is_held_up", "is_refusal", "of_command", "of_election", "of_fault", "successor_of",
+]
 
 _OF_COMMANDS: tuple[type[CommandTeller], ...] = (
     DrainTeller, MachineTeller, EtcdWriteTeller, RefusalTeller, AutoscalingTeller, RolloutTeller, CreationTeller,
@@ -41,7 +43,16 @@ def of_command(sources: StorySources, command: PersonCommand) -> type[CommandTel
 
 
 def of_fault(sources: StorySources, story: LiveStory, fault: InjectedFault) -> Storyteller:
+    fault.look()
     return next(kind for kind in _OF_FAULTS if kind.accepts(sources, fault))(sources, story, fault)
+
+
+def successor_of(teller: Storyteller) -> Storyteller:
+    """Returns another teller if a fault has turned out to need one, as when a full disk ends an etcd member."""
+    if not isinstance(teller, FaultTeller) or not teller.is_latest or teller.story.state != "running":
+        return teller
+    found = of_fault(teller.sources, teller.story, teller.fault)
+    return teller if isinstance(found, FaultTeller) else found
 
 
 def of_election(sources: StorySources, story: LiveStory, fault: InjectedFault) -> Storyteller:

@@ -72,6 +72,7 @@ class AutoscalingTeller(CommandTeller):
     _autoscaler: Stored
     _replicas = 0
     _changed_ns = 0
+    _has_grown = False  # then a low reading is only the lag of the measurements
 
     @classmethod
     def takes(cls, sources: StorySources, write: PersonWrite) -> bool:
@@ -148,6 +149,7 @@ class AutoscalingTeller(CommandTeller):
 
     def _rescaled(self, target: FollowedWorkload, about: list[str]) -> None:
         was, self._replicas, self._changed_ns = self._replicas, target.wanted, self.sources.now_ns
+        self._has_grown = target.wanted > was
         fact = self.sources.facts.last(target.address)
         reason = fact.reason if fact is not None else None
         if not isinstance(reason, reasons.AutoscalerReason):
@@ -166,7 +168,7 @@ class AutoscalingTeller(CommandTeller):
         self.story.tell(StepText(key, title, sentence, as_sentence(clause(reason)), about=about))
 
     def _stabilize(self, reason: reasons.ReplicasStabilized, about: list[str]) -> None:
-        if not self.story.has("window"):
+        if not self.story.has("window") and not self._has_grown:
             self.story.tell(
                 StepText(
                     "window", WAITING,

@@ -24,21 +24,9 @@ _WATCHED = localized(
 )
 # What an object of a kind means, when it is created or changed.
 _MEANINGS = {
-    "Service": localized(
-        "A Service is one stable address for all ready Pods that match its selector.",
-        "Service는 셀렉터에 맞는 준비된 Pod 전체를 가리키는 고정 주소입니다.",
-    ),
-    "ConfigMap": localized(
-        "Environment variables keep their old values until a Pod restarts; mounted files follow later.",
-        "환경 변수는 Pod가 재시작될 때까지 이전 값을 유지하고, 마운트된 파일은 조금 뒤에 바뀝니다.",
-    ),
     "NetworkPolicy": localized(
         "The Pods that a policy selects only get the traffic that some policy allows.",
         "정책에 선택된 Pod는 어떤 정책이든 허용한 트래픽만 주고받습니다.",
-    ),
-    "PodDisruptionBudget": localized(
-        "A budget limits evictions, such as those of a drain. It does not protect against crashes.",
-        "예산은 드레인 같은 축출을 제한할 뿐, 장애를 막아 주지는 않습니다.",
     ),
     "ResourceQuota": localized(
         "The API server checks a quota when something is created, so existing Pods stay.",
@@ -51,6 +39,7 @@ class ChangeTeller(CommandTeller):
     def __init__(self, sources: StorySources, story: LiveStory, command: PersonCommand) -> None:
         super().__init__(sources, story, command)
         self._reactions = StoryReactions(self)
+        self._first = [each.text for each in chain_of(sources.inquire(), self.writes[0].stored.document)]
 
     def take(self, write: PersonWrite) -> None:
         """Workloads are followed only if their Pods react."""
@@ -90,8 +79,7 @@ class ChangeTeller(CommandTeller):
                 subject=subject, fields=cut(", ".join(_changed(write.before, write.after, "")) or "metadata", 50),
             )
         about = [_address(each) for each in self.writes]
-        meaning = "" if write.is_deletion else _MEANINGS.get(write.kind, "")
-        return title, StepText("opening", STORED, sentence, meaning or _WATCHED, about=about)
+        return title, StepText("opening", STORED, sentence, _WATCHED, about=about)
 
     def advance(self) -> None:
         self._reactions.tell()
@@ -110,11 +98,9 @@ class ChangeTeller(CommandTeller):
         elif self.has_recovered():
             self._conclude(now.document)
 
-    def look_back(self) -> None:
-        super().look_back()
-        self._reactions.tell()
-
     def _effect(self) -> str:
+        if self.workloads and all(each.is_gone for each in self.workloads):
+            return localized("The Pods that it affected are gone too.", "영향을 받은 Pod도 사라졌습니다.")
         if self.workloads:
             return localized("The Pods that it affected have settled.", "영향을 받은 Pod는 안정되었습니다.")
         return localized("No Pod had to be started or stopped.", "시작하거나 종료해야 하는 Pod는 없었습니다.")
@@ -123,15 +109,25 @@ class ChangeTeller(CommandTeller):
         inquiry, about = self.sources.inquire(), [_address(self.writes[0])]
         chain = with_remark(inquiry, document, chain_of(inquiry, document))
         known = [each for each in chain if each.outlook != "unknown" and not each.is_implied]
-        state = fitting(*(as_sentence(each.text) for each in known[:1]), "")
+        is_news = self.writes[0].before is None or [each.text for each in chain[: len(self._first)]] != self._first
+        state = fitting(*(as_sentence(each.text) for each in known[:1] if is_news or is_deleting(document)), "")
         background = answer_of(chain) if known else ""
         if not is_deleting(document):
-            done = state or localized("The change is in effect.", "변경이 적용되었습니다.")
-            self.conclude(DONE, both(done, self.recovery() or self._effect()), background, about)
+            done = state or _meaning(self.writes[0]) or localized("The change is in effect.", "변경이 적용되었습니다.")
+            self.conclude(DONE, both(done, self.recovery() or self._effect()), background if state else "", about)
         elif chain[-1].outlook == "blocked" or self.story.quiet_ns > CLEANS_UP_NS:
             self.story.block(
                 StepText("held", BLOCKED, state or self.story.steps[0].text.sentence, background, "wait", about)
             )
+
+
+def _meaning(write: PersonWrite) -> str:
+    if write.kind in ("ConfigMap", "Secret") and write.before is not None:
+        return localized(
+            "Environment variables keep their old values until a container restarts; mounted files follow later.",
+            "환경 변수는 컨테이너가 재시작될 때까지 이전 값을 유지하고, 마운트된 파일은 조금 뒤에 바뀝니다.",
+        )
+    return _MEANINGS.get(write.kind, "")
 
 
 def _address(write: PersonWrite) -> str:

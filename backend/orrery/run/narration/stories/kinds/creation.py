@@ -19,8 +19,8 @@ _ON_ETCD = localized(
 )
 _CREATES = {
     "Deployment": localized(
-        "The Deployment controller creates a ReplicaSet. That wants {pods} and sees none, so it creates them.",
-        "Deployment 컨트롤러가 ReplicaSet을 만듭니다. ReplicaSet은 {pods}가 필요한데 하나도 없어 새로 만듭니다.",
+        "The Deployment controller creates a ReplicaSet, and its controller creates the {pods} that it lacks.",
+        "Deployment 컨트롤러가 ReplicaSet을 만들고, ReplicaSet 컨트롤러가 부족한 {pods}를 만듭니다.",
     ),
     "StatefulSet": localized(
         "The StatefulSet wants {pods}. Its controller creates them with fixed names, numbered from 0.",
@@ -36,7 +36,7 @@ _CREATES = {
     ),
 }
 _COUNTS = localized(
-    "Its controller wants {pods} and sees none, so it creates them.",
+    "Its controller sees no Pod yet, so it creates the {pods} that it lacks.",
     "컨트롤러가 {pods}를 원하는데 하나도 없어 새로 만듭니다.",
 )
 
@@ -94,7 +94,7 @@ class CreationTeller(CommandTeller):
     def advance(self) -> None:
         if self.end_if_deleted():
             return
-        first = next((each for each in self.workloads if each.pods), self.workloads[0])
+        first = self.workloads[0]
         if first.kind != "Pod" and first.pods and not self.story.has("pods"):
             sentence = _CREATES.get(first.kind, _COUNTS).filled({"pods": has_pods(first.wanted)})
             self.story.tell(StepText("pods", localized("Pods created", "Pod 생성"), sentence, about=[first.address]))
@@ -102,8 +102,8 @@ class CreationTeller(CommandTeller):
         followed = next((pod for pod in pods if uid_of(pod) == self.placement.followed), None)
         if followed is not None and node_name_of(followed) and self.story.has("filter"):
             self._bound(followed)
-        elif not self.placement.is_subject and nodes_of(pods):
-            self._placed(first, pods)
+        elif not self.placement.is_subject and nodes_of(first.pods):
+            self._placed(first, first.pods)
         if self.is_over():
             self._conclude(first)
 

@@ -41,6 +41,10 @@ class ElectionTeller(InjectionTeller):
             story.title = localized("An election in etcd", "etcd의 선거")
             self._time_out(fault.start.source)
 
+    @property
+    def has_opened(self) -> bool:
+        return self.story.has("opening", "timeout")
+
     @classmethod
     def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
         host = fault.subject.partition("/")[0]
@@ -64,7 +68,7 @@ class ElectionTeller(InjectionTeller):
         if isinstance(event, FlowStarted) and event.kind == "election":
             self.story.adopt(event.flow)
         can_win = {each.member for each in quorum.voters if each.can_win}
-        if quorum.state == "lost" or not self.story.steps:
+        if quorum.state == "lost" or not self.has_opened:
             return
         is_early = not self.story.has("timeout", "pre-vote", "vote")
         match event:
@@ -142,7 +146,7 @@ class ElectionTeller(InjectionTeller):
             return
         if quorum.state != "held":
             self._open_ns = self.sources.now_ns
-        if not self.story.steps:
+        if not self.has_opened:
             self.story.tell(self._opening(quorum))
         elif quorum.state == "held" and quorum.leader is not None:
             self._conclude(quorum, quorum.leader)
@@ -175,13 +179,15 @@ class ElectionTeller(InjectionTeller):
             return StepText("opening", localized("Repair", "복구 조치"), fault.sentence, _ON_ETCD, about=about)
         if old is None or (quorum.leader == old and quorum.state == "held"):
             sentence = both(
-                fault.sentence,
-                localized("etcd has lost a follower.", "etcd의 팔로워 하나가 빠졌습니다.") if old else "",
+                self.news,
+                localized("etcd has lost a follower.", "etcd의 팔로워 하나가 빠졌습니다.")
+                if old or not self.news
+                else "",
             )
             return StepText("opening", localized("Member lost", "멤버 이탈"), sentence, _ON_ETCD, "bad", about)
         if quorum.leader == old and self.fault.subject.partition("/")[0] != host_of(old):
             sentence = both(
-                fault.sentence,
+                self.news,
                 localized(
                     "etcd's leader, {name}, no longer reaches a majority.",
                     "etcd의 리더 {name}(은/는) 이제 과반과 통신하지 못합니다.",

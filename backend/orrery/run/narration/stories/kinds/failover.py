@@ -34,7 +34,14 @@ class FailoverTeller(InjectionTeller):
     @classmethod
     def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
         quorum = fault.after.quorum
-        return bool(_lost(fault)) and fault.after.has_api and quorum is not None and quorum.state == "held"
+        is_about_etcd = fault.subject.endswith("/etcd")
+        return (
+            bool(_lost(fault))
+            and not is_about_etcd
+            and fault.after.has_api
+            and quorum is not None
+            and quorum.state == "held"
+        )
 
     def own_outages(self) -> tuple[str, ...]:
         return tuple(_OUTAGES[name] for name in self._names) if self.story.state != "done" else ()
@@ -42,25 +49,8 @@ class FailoverTeller(InjectionTeller):
     def advance(self) -> None:
         silences, now_ns, role = self.sources.inquire().silences, self.sources.now_ns, _ROLES[self._name]
         old = self.fault.before.leaders[self._name]
-        if not self.story.steps:
-            self.story.tell(
-                StepText(
-                    "opening", localized("Leader lost", "리더 상실"),
-                    both(
-                        self.fault.sentence,
-                        localized(
-                            "That has stopped the only active {role}.",
-                            "유일하게 동작하던 {role}(이/가) 멈췄습니다.",
-                            role=role,
-                        ),
-                    ),
-                    localized(
-                        "Only the instance that holds a Lease works. The others stand by.",
-                        "Lease를 가진 인스턴스만 동작하고 나머지는 대기합니다.",
-                    ),
-                    "bad", [f"component:{old}"],
-                )
-            )
+        if not self.has_opened:
+            self.story.tell(self._opening(old))
         elif all(silences.works(name, now_ns) for name in self._names):
             new = silences.leader(self._name, now_ns).source
             self.conclude(
@@ -102,3 +92,19 @@ class FailoverTeller(InjectionTeller):
                     f"leader-elect-lease-duration={LEASE_DURATION_NS // SECOND}s", "wait",
                 )
             )
+
+    def _opening(self, old: str) -> StepText:
+        if self.fault.subject in (old, host_of(old)):
+            form = localized("The only active {role} has stopped.", "유일하게 동작하던 {role}(이/가) 멈췄습니다.")
+        else:
+            form = localized(
+                "The active {role} has lost its API server on {host}.",
+                "동작 중이던 {role}(이/가) {host}의 API 서버를 쓸 수 없게 되었습니다.",
+            )
+        means = form.filled({"role": _ROLES[self._name], "host": short(host_of(old))})
+        background = localized(
+            "Only the instance that holds a Lease works. The others stand by.",
+            "Lease를 가진 인스턴스만 동작하고 나머지는 대기합니다.",
+        )
+        title = localized("Leader lost", "리더 상실")
+        return StepText("opening", title, both(self.news, means), background, "bad", [f"component:{old}"])

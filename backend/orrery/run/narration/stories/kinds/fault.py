@@ -1,19 +1,23 @@
 """The general story of a fault or a repair: what happened, who reacted, and how it ended."""
 
 from orrery.kernel import SECOND, LocalizedText, localized
+from orrery.machinery.objects import condition_is_true
 from orrery.machinery.resources import PODS
-from orrery.run.diagnosis.faults.control_plane import LEADERS
+from orrery.run.diagnosis.chains.following import chain_of
+from orrery.run.diagnosis.faults.control_plane import CONTROLLERS, LEADERS, SCHEDULER
 from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.obstacles import answer_of
 from orrery.run.narration.stories.openings import InjectionTeller
 from orrery.run.narration.stories.reactions import StoryReactions
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, DONE, RECOVERED
-from orrery.run.narration.stories.wording import both, fitting
+from orrery.run.narration.stories.teller import BLOCKED, RECOVERED, WAITING
+from orrery.run.narration.stories.wording import both, short
 from orrery.run.narration.stories.workload import workloads_of
 from orrery.run.words.fault_texts import FAULT_TEXTS
 
-NOTICED_NS = 8 * SECOND  # the load balancer and most clients have noticed a fault by then
+NOTICED_NS = 20 * SECOND  # the load balancer and the holders of Leases have noticed a fault by then
+_ELECTED = {"scheduler": SCHEDULER, "controllers": CONTROLLERS}  # by the kind of their outage
 RETURNS_NS = 40 * SECOND  # and a repaired component works again
 
 
@@ -22,6 +26,8 @@ class FaultTeller(InjectionTeller):
         super().__init__(sources, story, fault)
         self._reactions = StoryReactions(self)
         self._own: tuple[str, ...] = ()
+        self._host = fault.subject.partition("/")[0]
+        self._was_ready = condition_is_true(sources.node(self._host) or {}, "Ready")
         pod = sources.objects.get(PODS, *fault.subject.split("/")[:2]) if fault.hits_container else None
         self.follow(workloads_of(sources.objects, [pod.document] if pod is not None else []))
 
@@ -34,18 +40,25 @@ class FaultTeller(InjectionTeller):
             title = localized("Repair", "복구 조치") if fault.is_repair else localized("Fault", "장애")
             self.story.tell(
                 StepText(
-                    "opening", title, fault.sentence, self._expected(), "plain" if fault.is_repair else "bad",
+                    "fault", title, fault.sentence, self._expected(), "plain" if fault.is_repair else "bad",
                     self._about(),
                 )
             )
-        self._reactions.tell()
-        if age_ns < 2 * SECOND or self._tell_stall(age_ns):
+        if fault.name == "shutdown-host" and self.sources.is_on(fault.subject):
             return
-        if self.is_over() and age_ns >= NOTICED_NS and self._reactions.are_over and self.has_recovered():
+        self._reactions.tell()
+        if age_ns < 2 * SECOND or self._tell_stall(age_ns) or self._tell_node():
+            return
+        if (
+            self.is_over()
+            and age_ns >= (0 if fault.is_repair else NOTICED_NS)
+            and self._reactions.are_over
+            and self.has_recovered()
+        ):
             self._conclude()
 
     def look_back(self) -> None:
-        if not self._tell_stall(RETURNS_NS):
+        if not self._tell_stall(RETURNS_NS) and not self._tell_node():
             super().look_back()
             self._reactions.tell()
 
@@ -75,8 +88,27 @@ class FaultTeller(InjectionTeller):
             return True
         if own:
             what, why = (LocalizedText.of(each.en, each.ko) for each in (own[0].what, own[0].why))
-            self.story.block(StepText(own[0].id, BLOCKED, fitting(what), why, "bad", self._about()))
+            leaderless = _ELECTED.get(own[0].kind)
+            if leaderless is None or silences.of_all(leaderless, self.sources.now_ns):
+                self.story.block(StepText(own[0].id, BLOCKED, what, why, "bad", self._about()))
+            else:
+                standby = localized("A standby will take over.", "대기 중인 인스턴스가 이어받을 것입니다.")
+                self.story.tell(StepText("standby", WAITING, both(what, standby), why, "wait", self._about()))
         return bool(own)
+
+    def _tell_node(self) -> bool:
+        """Tells that the fault's node has stopped being Ready."""
+        node = self.sources.node(self._host)
+        if not self._was_ready or not self.is_latest or node is None or condition_is_true(node, "Ready"):
+            return False
+        sentence = localized(
+            "{name} is NotReady now, so it gets no new Pods until the fault is repaired.",
+            "{name}(이/가) NotReady가 되어, 장애가 복구될 때까지 새 Pod를 받지 않습니다.",
+            name=short(self._host),
+        )
+        background = answer_of(chain_of(self.sources.inquire(), node))
+        self.story.block(StepText("not-ready", "NotReady", sentence, background, "bad", [f"host:{self._host}"]))
+        return True
 
     def _conclude(self) -> None:
         is_down = any(each.state != "partly" and not each.is_starting for each in self.sources.availability.lasting())
@@ -100,4 +132,4 @@ class FaultTeller(InjectionTeller):
                 "지금까지는 클러스터가 견디고 있어 중단된 Service가 없습니다.",
             )
         )
-        self.conclude(DONE, self.recovery() or sentence, self._expected(), self._about())
+        self.conclude(localized("Result", "결과"), self.recovery() or sentence, self._expected(), self._about())

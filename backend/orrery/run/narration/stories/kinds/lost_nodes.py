@@ -19,16 +19,7 @@ from orrery.run.narration.stories.openings import InjectionTeller
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
 from orrery.run.narration.stories.teller import BLOCKED, RECOVERED, WAITING, harm_sentence
-from orrery.run.narration.stories.wording import (
-    as_sentence,
-    both,
-    called,
-    duration,
-    fitting,
-    names,
-    pod_addresses,
-    short,
-)
+from orrery.run.narration.stories.wording import as_sentence, both, called, duration, fitting, names, pod_addresses
 from orrery.run.narration.stories.workload import can_move, workloads_of
 from orrery.run.words import settings
 from orrery.run.words.reasons import clause
@@ -52,7 +43,7 @@ class LostNodesTeller(InjectionTeller):
         super().__init__(sources, story, fault)
         self._nodes = _lost(sources, fault)
         self._pods = {uid_of(pod): pod for pod in sources.pods_on(*self._nodes) if can_move(pod)}
-        self._name = short(fault.subject) if fault.name.endswith("-zone") else names(self._nodes)
+        self._name = fault.place(self._nodes)
         self._about = [f"host:{name}" for name in self._nodes]
         self._has_left = fault.name != _SHUTDOWN
         self._stalled_ns: int | None = None
@@ -76,7 +67,7 @@ class LostNodesTeller(InjectionTeller):
         return not any(map(self.sources.is_on, self._nodes))
 
     def advance(self) -> None:
-        if not self.story.steps:
+        if not self.has_opened:
             self.story.tell(self._opening())
             return
         is_silent = not all(map(self.sources.control_plane.has_heartbeats, self._nodes))
@@ -110,17 +101,13 @@ class LostNodesTeller(InjectionTeller):
                 ),
             )
         else:
-            title, sentence = (
-                localized("Contact lost", "연락 두절"),
-                both(
-                    self.fault.sentence,
-                    localized(
-                        "The Pods on {name} keep running, but no heartbeat arrives.",
-                        "{name}의 Pod는 계속 실행되지만 하트비트가 도착하지 않습니다.",
-                        name=self._name,
-                    ),
-                ),
+            silent = localized(
+                "The Pods on {nodes} keep running, but no heartbeat arrives.",
+                "{nodes}의 Pod는 계속 실행되지만 하트비트가 도착하지 않습니다.",
+                nodes=names(self._nodes),
             )
+            whole = localized("{first} {second}", first=self.fault.sentence, second=silent)
+            title, sentence = localized("Contact lost", "연락 두절"), fitting(whole, silent)
         about = [*self._about, *pod_addresses(self._pods.values())]
         if outage is not None:
             return StepText("outage", title, harm_sentence(outage), sentence, "bad", about)
@@ -152,7 +139,7 @@ class LostNodesTeller(InjectionTeller):
                             "The node controller marks {name} NotReady, so Services stop sending requests to the Pods "
                             "there.",
                             "노드 컨트롤러가 {name}(을/를) NotReady로 표시해, Service가 그곳의 Pod로 요청을 보내지 "
-                            "않습니다.", name=self._name,
+                            "않습니다.", name=names(self._nodes),
                         ),
                         tone="wait", about=self._about,
                     )
@@ -200,7 +187,7 @@ class LostNodesTeller(InjectionTeller):
             "노드 컨트롤러는 노드가 죽은 것과 네트워크가 느린 것을 구별할 수 없습니다({setting}).",
             setting=settings.node_grace(grace_ns),
         )
-        sentence = form.filled({"time": duration(grace_ns), "name": self._name})
+        sentence = form.filled({"time": duration(grace_ns), "name": names(self._nodes)})
         return StepText(
             "unnoticed", localized("Not noticed yet", "아직 모름"), sentence, background, "wait", self._about
         )
@@ -215,7 +202,7 @@ class LostNodesTeller(InjectionTeller):
                 StepText(
                     "toleration", WAITING,
                     localized(
-                        "The node might come back, so its Pods are not evicted for another {time}.",
+                        "A lost node might come back, so its Pods are not evicted for another {time}.",
                         "노드가 돌아올 수도 있으므로 그곳의 Pod는 {time} 더 기다린 뒤에 축출됩니다.",
                         time=duration(seconds * SECOND),
                     ),

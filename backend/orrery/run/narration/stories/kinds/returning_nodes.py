@@ -9,7 +9,7 @@ from orrery.run.narration.stories.openings import InjectionTeller
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
 from orrery.run.narration.stories.teller import BLOCKED, RECOVERED
-from orrery.run.narration.stories.wording import both, fitting, names, pod_addresses, short
+from orrery.run.narration.stories.wording import both, fitting, names, pod_addresses
 from orrery.run.narration.stories.workload import can_move, workloads_of
 
 BOOTS_NS = 60 * SECOND  # a node that takes longer has another problem
@@ -27,7 +27,7 @@ class ReturningNodesTeller(InjectionTeller):
     def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
         super().__init__(sources, story, fault)
         self._nodes = _returning(fault)
-        self._name = short(fault.subject) if fault.name.endswith("-zone") else names(self._nodes)
+        self._name = fault.place(self._nodes)
         self._about = [f"host:{name}" for name in self._nodes]
         pods = sources.pods_on(*self._nodes)
         self._evicted = sum(map(is_deleting, pods))
@@ -39,7 +39,7 @@ class ReturningNodesTeller(InjectionTeller):
         return fault.is_repair and bool(_returning(fault)) and fault.before.has_quorum and fault.before.has_entry
 
     def advance(self) -> None:
-        if not self.story.steps:
+        if not self.has_opened:
             self.story.tell(self._opening())
             return
         heard = all(map(self.sources.control_plane.has_heartbeats, self._nodes))
@@ -93,15 +93,15 @@ class ReturningNodesTeller(InjectionTeller):
     def _ready(self) -> StepText:
         sentence = (
             localized(
-                "The kubelet is back before the node controller has given up, so {name} stays Ready.",
-                "노드 컨트롤러가 포기하기 전에 kubelet이 돌아와 {name}(은/는) Ready로 유지됩니다.",
-                name=self._name,
+                "Heartbeats are back before the node controller gives up, so it still lists {name} as Ready.",
+                "노드 컨트롤러가 포기하기 전에 하트비트가 돌아와 {name}(은/는) Ready로 유지됩니다.",
+                name=names(self._nodes),
             )
             if self._was_ready
             else localized(
-                "The kubelet reports to the API server, so {name} is Ready again and can take Pods.",
-                "kubelet이 API 서버에 보고해 {name}(이/가) 다시 Ready가 되고 Pod를 받을 수 있습니다.",
-                name=self._name,
+                "Heartbeats reach the API server again, so it lists {name} as Ready for Pods.",
+                "하트비트가 다시 API 서버에 도착해 {name}(이/가) 다시 Ready가 되고 Pod를 받을 수 있습니다.",
+                name=names(self._nodes),
             )
         )
         return StepText("ready", "Ready", sentence, about=self._about)

@@ -66,7 +66,7 @@ def _first_ready(workload: FollowedWorkload, pod: Object) -> StepText:
 class RolloutTeller(CommandTeller):
     _first: dict[str, None]  # the uids of the Pods that were there at the beginning
     _old_count = 0
-    _is_rollback = False
+    _had_set = False  # a ReplicaSet of the template existed already
 
     @classmethod
     def takes(cls, sources: StorySources, write: PersonWrite) -> bool:
@@ -84,9 +84,7 @@ class RolloutTeller(CommandTeller):
             first = self.workloads[0]
             self._first = dict.fromkeys(map(uid_of, first.pods))
             self._old_count = len(self._split(first)[1])
-            self._is_rollback = self._current_set(first) is not None and _template(write.before) != _template(
-                write.after
-            )
+            self._had_set = self._current_set(first) is not None
 
     def opening(self) -> tuple[str, StepText]:
         write, name = self.writes[0], self.workloads[0].name
@@ -100,7 +98,7 @@ class RolloutTeller(CommandTeller):
                     name=name,
                 ),
             )
-        elif self._is_rollback:
+        elif self._had_set:
             title, sentence = (
                 localized("Rollback", "롤백"),
                 localized(
@@ -252,7 +250,7 @@ class RolloutTeller(CommandTeller):
             self.story.tell(StepText("each", _ONE_BY_ONE, rule.filled(counts), limits, about=[first.address]))
 
     def _new_set(self, first: FollowedWorkload, limits: str) -> StepText:
-        if self._is_rollback or _template(self.writes[0].before) == _template(self.writes[0].after):
+        if self._had_set:
             return StepText(
                 "set", localized("Growing", "확장"),
                 localized(
