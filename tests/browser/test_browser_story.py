@@ -33,7 +33,7 @@ def test_a_clicker_steps_through_a_story_and_a_click_in_an_earlier_step_branches
     open_overview(stage)
     stage.part("first-leader").click()
     stage.expect(lambda: "lost its leader" in stage.narration())
-    said = ("lost its leader", "gives up first", "could win", "votes for itself", "are a majority")
+    said = ("lost its leader", "times out first", "could win", "votes for itself", "are a majority")
     ends = [press(stage, "PageDown", each) for each in said]
     paused_ns = stage.time.move_run()["now_ns"]
     assert ends == sorted(set(ends)) and paused_ns == ends[-1] + 1

@@ -4,6 +4,7 @@ import pytest
 from run_viewer import POD, RunViewer
 
 from orrery.kernel import SECOND
+from orrery.teaching.scenes import manifests
 
 pytestmark = pytest.mark.integration
 
@@ -27,6 +28,13 @@ def test_page_down_plays_one_more_step_and_stays_on_the_last():
         assert run.kernel.now_ns == story.steps[-1].to_ns
         counts.append(len(story.steps))
     assert (counts, story.state) == ([2, 3, 4, 5, 5], "done")
+
+
+def test_a_blocked_story_leaves_the_clock_in_real_time():
+    viewer, run = _viewer()
+    run.actions.apply([manifests.deployment("typo", image="ngnix:1.27")])
+    viewer.play(15)
+    assert run.projections.stories.latest.state == "blocked" and run.kernel.now_ns < 25 * SECOND
 
 
 def test_a_wait_passes_in_real_time_while_its_sentences_are_read_and_then_quickly():

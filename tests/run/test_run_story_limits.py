@@ -13,11 +13,10 @@ from orrery.run.menus.catalogue.subject import ClusterView
 from orrery.run.menus.clicks import Click
 from orrery.run.narration.stories.following import MOST_FOLLOWED, STORIES_KEPT
 from orrery.run.narration.stories.story import MOST_STEPS
-from orrery.run.narration.stories.wording import LONGEST_KOREAN
+from orrery.run.narration.stories.wording import LONGEST_KOREAN, LONGEST_TITLE
 
 pytestmark = pytest.mark.integration
 
-LONGEST_TITLE = 20
 READS = ("request",)  # besides the reports; its Pod is only a means
 TARGETS = {
     "process": [{"component": each} for each in (
@@ -123,3 +122,30 @@ def test_a_flood_of_commands_keeps_a_limited_number_of_stories():
         cluster.wait(0.1)
     stories = cluster.stories()
     assert len(stories) == STORIES_KEPT and sum(story.state != "done" for story in stories) <= MOST_FOLLOWED
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("line", "ending"), [
+    ("delete deployment web --cascade=orphan", "Its Pods keep running, because the deletion did not cascade."),
+    ("create job j --image=busybox:1.36 && kubectl patch job j -p '{\"spec\":{\"suspend\":true}}'", "is suspended"),
+    ("scale deploy other --replicas=2 && kubectl set image deploy web nginx=nginx:nope", "cannot be pulled"),
+    ("delete node worker-1 worker-2", "has left the cluster"),
+])
+def test_an_unusual_command_ends_on_what_matters(line, ending):
+    cluster = plain()
+    cluster.run("kubectl create deploy web --image=nginx --replicas=3 && kubectl create deploy other --image=nginx")
+    cluster.wait(10)
+    cluster.type(f"kubectl {line}")
+    cluster.finish()
+    assert ending in cluster.transcript()
+
+
+@pytest.mark.long
+def test_a_lost_node_is_not_credited_with_pods_that_were_deleted_for_another_reason():
+    cluster = plain()
+    cluster.run("kubectl create deployment web --image=nginx:1.27")
+    cluster.wait(10)
+    cluster.fault("crash-host", 3, host=cluster.node_of("web"))
+    cluster.run("kubectl scale deployment web --replicas=0")
+    cluster.wait(10)
+    assert cluster.transcript(-2).endswith("so nothing there needs replacing.\ndone")

@@ -40,7 +40,7 @@ def test_a_deployment_is_created_scaled_and_deleted():
     """)
     cluster.click("scale-up", "deployments/web", 0)
     cluster.assert_told("""
-        Stored | The API server stores the new goal for web: 3 instead of 2 Pods. No Pod has changed yet.
+        Stored | The API server stores the new goal for web: 3 Pods instead of 2. No Pod has changed yet.
         Too few | The ReplicaSet controller wants 3 Pods and counts 2, so it creates 1 more.
         Placed | The scheduler picks worker-N, where the kubelet starts the containers.
         Done | web now has 3 Pods ready, on worker-N and others. That took TIME.
@@ -48,7 +48,7 @@ def test_a_deployment_is_created_scaled_and_deleted():
     """)
     cluster.run("kubectl scale deployment web --replicas=1")
     cluster.assert_told("""
-        Stored | The API server stores the new goal for web: 1 instead of 3 Pods. No Pod has changed yet.
+        Stored | The API server stores the new goal for web: 1 Pod instead of 3. No Pod has changed yet.
         Too many | The ReplicaSet controller counts 3 Pods and wants 1, so it deletes 2. Among Pods of a similar age the
             choice is random.
         Done | web now has 1 Pod ready, on worker-N. That took TIME.
@@ -80,6 +80,7 @@ def test_a_pod_does_not_fit_until_there_is_room():
     cluster.assert_told("""
         Machine | A new machine, worker-N, boots. The cluster does not know about it yet.
         Registered | Its kubelet registers with the API server, which stores a Node object for it.
+        Room made | Now there is room, so the scheduler assigns big-xxxxx to worker-N.
         Ready | worker-N is Ready and can take Pods. Running Pods do not move there: the scheduler only places new ones.
         done
     """)
@@ -125,12 +126,11 @@ def test_a_new_version_is_rolled_out():
     cluster.assert_told("""
         New image | frontend now asks for the image frontend:1.1. Its Pods still have the old one, so they must be
             replaced.
-        New ReplicaSet | The Deployment controller adds a ReplicaSet for the new version, which starts its first Pod.
+        New ReplicaSet | The Deployment controller adds a ReplicaSet for the new version, which creates its first Pod.
         First Pod ready | The first new Pod is ready on worker-N. It counts as available once it has stayed ready for 15
             s.
-        One by one | No Pod may be missing, so an old one goes only when a new one is available: 2 of 3 so far.
-        Waiting | Pod frontend-xxxxx is waiting for the scheduler.
-        Done | The rollout is complete after TIME: frontend has 3 Pods ready, and none on another version.
+        One by one | No Pod may be missing, so an old one goes only when a new one is available: 3 of 3 so far.
+        Done | The rollout is complete after TIME: frontend has 3 Pods ready, all on the wanted version.
         done
     """)
 
@@ -141,7 +141,7 @@ def test_a_broken_version_is_stuck_through_its_retries_and_rolled_back():
     cluster.assert_told("""
         New image | frontend now asks for the image frontend:broken. Its Pods still have the old one, so they must be
             replaced.
-        New ReplicaSet | The Deployment controller adds a ReplicaSet for the new version, which starts its first Pod.
+        New ReplicaSet | The Deployment controller adds a ReplicaSet for the new version, which creates its first Pod.
         Blocked | The rollout is stuck, because frontend-xxxxx keeps exiting with code 1. The old version keeps running,
             with 3 Pods.
         blocked
@@ -149,9 +149,9 @@ def test_a_broken_version_is_stuck_through_its_retries_and_rolled_back():
     cluster.click("roll-back", "deployments/frontend", 0)
     cluster.assert_told("""
         Rollback | frontend gets an earlier Pod template back. A rollback is just another rollout.
-        Old ReplicaSet | The earlier ReplicaSet still has all its Pods, so the controller only removes those of the
-            other one.
-        Done | The rollout is complete after TIME: frontend has 3 Pods ready, and none on another version.
+        Old ReplicaSet | The earlier ReplicaSet still has all its Pods, so the controller only removes the newer
+            version.
+        Done | The rollout is complete after TIME: frontend has 3 Pods ready, all on the wanted version.
         done
     """)
 
@@ -187,7 +187,7 @@ def test_a_worker_crashes_and_returns():
     cluster.fault("restart-host", 0, host=worker)
     cluster.assert_told("""
         Power on | worker-N has power again and boots. No container has survived.
-        Ready | Heartbeats reach the API server again, so it lists worker-N as Ready for Pods.
+        Ready | The API server hears from worker-N again, and the status that it gets is Ready.
         Clean-up | The kubelet learns that 2 Pods of its own had been evicted meanwhile, so it removes them.
         Recovered | worker-N is back, but no running Pod moves there: the scheduler only places new Pods.
         done
@@ -200,7 +200,7 @@ def test_a_zone_is_cut_off_and_returns_in_time():
     cluster.fault("heal-isolate-zone", 0, zone="zone-b")
     cluster.assert_told("""
         Reconnected | zone-b is reconnected. Heartbeats from zone-b can arrive again.
-        Ready | Heartbeats reach the API server again, so it lists worker-N and others as Ready for Pods.
+        Ready | The API server hears from worker-N and others again, and the status that it gets is Ready.
         Recovered | Nothing was evicted, so zone-b has its 3 Pods ready again.
         done
     """)
@@ -221,7 +221,7 @@ def test_etcd_elects_a_leader_and_then_loses_its_quorum():
     cluster.fault("crash-process", 0, component=cluster.leader("etcd"))
     cluster.assert_told("""
         Leader lost | etcd has lost its leader on cp-N. Until there is a new one, writes and consistent reads must wait.
-        Timeout | Each follower waits a random time for a heartbeat from the leader. cp-N gives up first.
+        Timeout | Each follower waits a random time for a heartbeat from the leader. cp-N times out first.
         Pre-vote | cp-N asks whether it could win. cp-N hears no leader either, so it says yes.
         Vote | cp-N starts term 3 and votes for itself. cp-N agrees, because cp-N's log is not behind its own.
         New leader | 2 votes out of 3 are a majority, so cp-N leads. No committed write was lost.
@@ -276,7 +276,7 @@ def test_containers_crash_hang_and_leak():
     cluster.break_program("leak-memory", "cart")
     cluster.assert_told("""
         Leaking | The program in cart-xxxxx is leaking memory.
-        Growing | Nothing steps in while the container stays below its memory limit of 2Gi. It uses N MiB.
+        Growing | Unless the node runs short, nothing steps in below the container's memory limit of 2Gi. It uses N MiB.
         OOMKilled | The container has used up the memory that it may have, so the Linux kernel kills it.
         Restarted | The kubelet restarts the container in the same Pod. It needs no scheduler or controller for that.
         Recovered | cart-xxxxx is ready again after TIME. The shop application came back after TIME.
@@ -317,7 +317,7 @@ def test_anything_else_gets_a_general_story():
     cluster.run("kubectl set selector -n shop service cart app=nothing")
     cluster.assert_told("""
         Stored | The API server stores a change to Service cart: spec.selector.
-        Reaction | The EndpointSlice controller updated Service cart: 0 ready.
+        EndpointSlice controller | The EndpointSlice controller updated Service cart: 0 ready.
         Outage | The shop application is down: no Pod matches the selector of cart.
         blocked
     """)

@@ -12,7 +12,7 @@ from orrery.witness.endings import EndingWitness
 # What depends on the seed, or on the timing of messages.
 VARYING = (
     (r"\b(worker|cp)-\d", r"\1-N"),
-    (r"worker-N(, worker-N)* and (worker-N|\d+ more)", "worker-N and others"),
+    (r"worker-N(, worker-N)* and (worker-N|\d+ more)|\d+ nodes", "worker-N and others"),
     (r"-[b-df-hj-np-tv-z2-9]{5}\b", "-xxxxx"),
     (r"(after|took) (\d+ min )?\d+ s", r"\1 TIME"),
     (r"\d+ MiB", "N MiB"),

@@ -19,12 +19,11 @@ def add_shop(run: LiveRun) -> int:
 def begin_with_shop(run: LiveRun) -> None:
     """Adds it to a cluster that has just booted, and runs on until its Pods are ready, or cannot be."""
     _run_while(run, lambda: _awaits_its_cloud(run))  # or all Pods would land on the first node that opens
-    add_shop(run)
-    _run_a_second(run)
+    with run.projections.stories.preparation():
+        add_shop(run)
+        _run_a_second(run)
     _run_while(run, run.projections.pending_work.exists)
     run.pace.focus = None
-    run.projections.stories.forget()
-    run.batches.send_rest()
 
 
 def _awaits_its_cloud(run: LiveRun) -> bool:

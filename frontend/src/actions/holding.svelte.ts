@@ -30,7 +30,7 @@ class Holding {
     return storyAt(store.recording.live.stories.values(), Infinity);
   }
 
-  /** Plays to the end of the step and holds; if it is held there, the next step. */
+  /** Plays to the end of the step and holds; if it is held there, the next step. A second key ends the step at once. */
   next(): void {
     if (!store.story) return;
     const { whole, index } = store.story;
@@ -46,6 +46,8 @@ class Holding {
     if (isAtEnd && player.goal === null) this.placesOf(whole)[index] = ns;
     if (endOf(whole.steps[goal]) === null) this.control({ action: 'step', step: 'story' });
     else if (store.live) this.control({ action: 'pause' });
+    const skipped = player.goal !== null && player.goal < goal ? endOf(whole.steps[player.goal]) : null;
+    if (skipped !== null) store.holdAt(whole, skipped);
     const place = this.placesOf(whole)[goal];
     store.playStep(whole, goal, () => {
       if (place !== undefined) store.holdAt(whole, place);
@@ -82,11 +84,6 @@ class Holding {
     this.run = '';
     if (store.story && !store.live) store.playStory(store.story.whole, store.playback.displayNs);
     else store.backToLive();
-  }
-
-  replay(story: StoryRecord): void {
-    if (this.isOn) this.resume();
-    store.playStory(story);
   }
 
   private placesOf(story: StoryRecord): (number | undefined)[] {

@@ -14,7 +14,7 @@ export function playOrPause(): void {
   if (store.live && backend.hasEnd) {
     store.scrubTo(0);
     store.playPast(1);
-  } else if (holding.isOn) holding.resume();
+  } else if (holding.isOn && !store.isBehind) holding.resume();
   else if (store.live && !access.actsHere && backend.isLive && !(store.prepared && teaching.own))
     store.scrubTo(store.ns); // pauses only this page
   else if (store.live && !isHeld() && !store.isAtRest && store.isCinematic) holding.pause();

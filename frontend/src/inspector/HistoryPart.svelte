@@ -1,6 +1,5 @@
 <!-- This run's stories with their results, the newest first. A click replays one. -->
 <script lang="ts">
-  import { holding } from '../actions/holding.svelte';
   import { beginOf } from '../model/stories';
   import Icon from '../parts/Icon.svelte';
   import { settings } from '../settings/settings.svelte';
@@ -18,7 +17,7 @@
   }
 
   function replay(story: StoryRecord): void {
-    holding.replay(story);
+    store.playStory(story);
     if (settings.phone) route.choose(null);
   }
 </script>

@@ -117,13 +117,13 @@ export class Playback {
     return this.displayNs;
   }
 
-  /** Back in the present: the view is live again. */
+  /** Back in the present: the view is live again, and its story goes on. */
   private playRecording(wallMs: number): void {
     if (this.scrubbedNs === null || this.direction === 0) return;
     const before = this.scrubbedNs;
     this.scrubbedNs = Math.max(0, this.walk(before, wallMs * this.direction));
     if (this.direction > 0 && this.scrubbedNs >= this.untilNs) this.scrubTo(this.untilNs);
-    else if (this.direction > 0 && this.scrubbedNs >= this.liveNs && this.player.goal === null && this.isStoryOver()) this.backToLive();
+    else if (this.direction > 0 && this.scrubbedNs >= this.liveNs && this.player.goal === null && this.isStoryOver()) [this.scrubbedNs, this.direction] = [null, 0];
   }
 
   private speed(): number {

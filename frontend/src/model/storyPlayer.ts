@@ -108,7 +108,8 @@ export class StoryPlayer {
     const moments = momentsOf(story, screen.moments);
     const isRead = this.isRead(step, !next, screen);
     this.readMs += wallMs;
-    this.overMs = isRead && !momentAt(moments, ns) ? this.overMs + wallMs : 0;
+    const hasNext = next !== undefined || story.state === 'running';
+    this.overMs = isRead && hasNext && !momentAt(moments, ns) ? this.overMs + wallMs : 0;
     const speed = Math.min(1e6, 2 ** (this.overMs / DOUBLES_MS));
     let to = walkMoments(moments, ns, wallMs, (at, ms) => screen.recorded(at, ms * speed));
     const border = next?.from_ns ?? endOf(step) ?? ns;

@@ -531,11 +531,17 @@ export class Store {
   /** The instant of the past that is `wallMs` later, or earlier if that is negative. */
   private walk(ns: number, wallMs: number): number {
     const { player } = this.playback;
-    const story = wallMs > 0 && (player.goal !== null || (this.isCinematic && this.tellsStories)) ? this.storyOnScreen(ns) : undefined;
-    if (story) return player.walk(story, ns, wallMs * (this.isCinematic ? this.pace.factor : 1), this.screen());
     const { timeline } = this;
-    const moments = this.animates && wallMs > 0 ? timeline.moments.filter(({ pod, flow, from_ns }) => pod || flow === timeline.focusAt(from_ns)) : [];
-    return walkMoments(moments, ns, wallMs, (at, ms) => this.walkRecording(at, ms));
+    if (wallMs > 0 && this.recording.find(ns)?.timeline !== timeline) return ns; // its chapter is not on the screen yet
+    const tells = wallMs > 0 && (player.goal !== null || (this.isCinematic && this.tellsStories));
+    const story = tells ? this.storyOnScreen(ns) : undefined;
+    const moments = this.animates && wallMs > 0 && !story ? timeline.moments.filter(({ pod, flow, from_ns }) => pod || flow === timeline.focusAt(from_ns)) : [];
+    const next = story
+      ? player.walk(story, ns, wallMs * (this.isCinematic ? this.pace.factor : 1), this.screen())
+      : walkMoments(moments, ns, wallMs, (at, ms) => this.walkRecording(at, ms));
+    // The next story is entered at its very beginning, so that its first sentence gets its time.
+    const begins = tells && player.goal === null ? [...timeline.stories.values()].map((each) => beginOf(each) + 1) : [];
+    return Math.min(next, ...begins.filter((each) => each > ns));
   }
 
   private walkRecording(ns: number, wallMs: number): number {

@@ -295,7 +295,7 @@ class PaceController:
         if self._lingers():
             self._catch_up = CATCH_UP
             return self.factor * max(LINGERING_RATE, self._least_rate())
-        if self._is_told and self._reading.is_telling and not (self._pending_work.leaderless() or self._votes(moving)):
+        if self._is_told and self._reading.is_telling and not self._needs_own_rate(moving):
             self._catch_up = CATCH_UP_AT_REST
             return self.factor * min(self._reading.rate(), KEEPING_RATE if self.patience.keeping_alive else math.inf)
         if self._pages_play_focus():
@@ -335,9 +335,9 @@ class PaceController:
     def _is_told(self) -> bool:
         return self.pages_tell and self._is_animated
 
-    def _votes(self, moving: list[MessageSent]) -> bool:
-        """Whether the messages are those of an election, which the pages draw as they travel."""
-        return bool(moving) and self._flows.by_number[moving[0].flow].kind == "election"
+    def _needs_own_rate(self, moving: list[MessageSent]) -> bool:
+        """Whether something goes on that no story paces: an election's timers, travelling messages, or an upgrade."""
+        return self._pending_work.leaderless() or (bool(moving) and not self._follows_story()) or self.is_acting()
 
     def _lingers(self) -> bool:
         """Not while a client waits for its answer."""

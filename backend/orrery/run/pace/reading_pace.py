@@ -1,7 +1,8 @@
 """How fast the cinematic pace runs during a story that the pages play by themselves.
 
 The run stays in real time while the steps so far are being read, so that it is never far ahead of the screen. After
-that a wait passes faster and faster: 50 s take about six seconds, and five minutes about ten.
+that a wait passes faster and faster: 50 s take about six seconds, and five minutes about ten. Once every story has
+its result or is blocked, there is nothing to hurry for.
 """
 
 from orrery.kernel import SECOND
@@ -20,7 +21,7 @@ class ReadingPace:
 
     @property
     def is_telling(self) -> bool:
-        return self._stories.latest is not None and self._stories.latest.state == "running"
+        return self._stories.latest is not None
 
     def spend(self, wall_s: float) -> None:
         self._count()
@@ -33,8 +34,10 @@ class ReadingPace:
 
     def rate(self) -> float:
         self._count()
-        story = self._stories.latest
-        return 1.0 if story is None or self._unread_s > 0 else max(LEAST_RATE, story.quiet_ns / SECOND / SPEEDS_UP_S)
+        story, running = self._stories.latest, self._stories.running
+        if story is None or self._unread_s > 0 or not running:
+            return 1.0
+        return max(LEAST_RATE, min(each.quiet_ns for each in (story, *running)) / SECOND / SPEEDS_UP_S)
 
     def _count(self) -> None:
         if (story := self._stories.latest) is None:

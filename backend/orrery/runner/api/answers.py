@@ -11,7 +11,7 @@ from orrery.kernel import localized
 from orrery.records.saved import AnswersRequest, DetailsRequest
 from orrery.runner.api.details import Detail, DetailCollector, answer_at
 from orrery.runner.live_run import LiveRun
-from orrery.runner.recording_files import chapters_in
+from orrery.runner.recording_files import RecordedChapter, chapters_in
 from orrery.runner.refusals import HttpReply
 from orrery.runner.routes import Routes
 
@@ -66,11 +66,19 @@ def details(live_run: LiveRun, asked: DetailsRequest) -> HttpReply:
 
 
 def _collect(run: LiveRun, collector: DetailCollector, asked: DetailsRequest) -> Iterator[Detail | None]:
-    for chapter in chapters_in(run.batches.recorder.folder) if run.batches.recorder is not None else ():
-        if asked.from_ns <= chapter.from_ns <= asked.to_ns:
-            collector.add(**orjson.loads(chapter.text()))
-            yield None
+    number = -1
+    while chapter := _next_chapter(run, number, asked):
+        number = chapter.number
+        collector.add(**orjson.loads(chapter.text()))
+        yield None
     yield from collector.collect()
+
+
+def _next_chapter(run: LiveRun, after: int, asked: DetailsRequest) -> RecordedChapter | None:
+    """Looks at the folder each time, because a run that plays on packs its growing chapter into another file."""
+    chapters = chapters_in(run.batches.recorder.folder) if run.batches.recorder is not None else ()
+    wanted = (each for each in chapters if asked.from_ns <= each.from_ns <= asked.to_ns)
+    return next((each for each in wanted if each.number > after), None)
 
 
 def _for_a_while(run: LiveRun, items: Iterable[Item]) -> Iterator[Item]:

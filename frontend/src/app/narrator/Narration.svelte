@@ -150,6 +150,7 @@
     line-clamp: 3;
     overflow: hidden;
     min-height: 0;
+    text-wrap: pretty;
     font-feature-settings: 'cv11' 1;
     font-size: var(--text-24);
   }

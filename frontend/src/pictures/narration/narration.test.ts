@@ -140,6 +140,20 @@ it('shows the step of the instant, with the counter of that instant, and keeps t
   store.backToLive();
 });
 
+it('gives the first sentence of a story its time when the past is played', () => {
+  const beginNs = now;
+  tell(9000, { records: [story(7, [now + 333 * MS, now + 334 * MS])] });
+  store.tellsStories = true;
+  store.scrubTo(beginNs + 2);
+  store.playPast(1);
+  pass(2000);
+  expect(narration()).toBe('Step 1 of story 7.');
+  pass(1000);
+  expect(narration()).toBe('Step 2 of story 7.');
+  store.tellsStories = false;
+  store.backToLive();
+});
+
 it('gives an outage a notice unless the story is about it', () => {
   const outage = problem('problem/shop/cart', 'service', 'cart is down.', { is_outage: true });
   tell(400, { records: [story(7, [now + MS], { explains: [outage.id] }), outage] });

@@ -12,7 +12,7 @@ from orrery.run.facts.objects.stored import Stored
 MOST_WRITES = 200  # of one command that a story looks at
 FLOWS_KEPT = 200
 # A request belongs to the previous command if it follows so soon: in a shell line, or from a client without sessions.
-SAME_LINE_NS, SAME_CLIENT_NS = SECOND // 20, 2 * SECOND
+SAME_LINE_NS, SAME_CLIENT_NS = SECOND // 50, 2 * SECOND
 WRITING = ("POST", "PUT", "PATCH", "DELETE")
 
 

@@ -61,6 +61,12 @@ class InjectedFault:
         self.after = condition_of(self._sources)
 
     @property
+    def has_stopped_api(self) -> bool:
+        """Whether it has taken etcd's quorum or the load balancer, which matters more than any node."""
+        before, after = self.before, self.after
+        return (before.has_quorum and not after.has_quorum) or not after.has_entry
+
+    @property
     def hits_container(self) -> bool:
         return self.name in FAULTS and FAULTS[self.name].target == "container"
 

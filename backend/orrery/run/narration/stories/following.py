@@ -1,6 +1,7 @@
 """The projection that begins a story for each action or fault, and lets the tellers look at the cluster."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
 
@@ -64,6 +65,7 @@ class Stories:
         self._unanswered: list[PersonCommand] = []
         self._due_ns = self._rested_ns = self.changes = 0
         self._shape: tuple[object, ...] = ()  # of the story that has changed last
+        self._is_preparing = False
         self.latest: LiveStory | None = None
         self.listeners: list[Callable[[LiveStory], object]] = []  # get a story when it ends or is blocked
         sources.objects.watch(self._changed)
@@ -75,6 +77,10 @@ class Stories:
             EtcdApplied: self._applied, WaitReported: self._reported, **dict.fromkeys(_EVENTS, self._pass_on),
         }
 
+    @property
+    def running(self) -> list[LiveStory]:
+        return [each.teller.story for each in self._tellings if each.teller.story.state == "running"]
+
     def forget(self) -> None:
         """Drops all stories, because what has happened so far was only a preparation."""
         for key in self._kept:
@@ -82,10 +88,19 @@ class Stories:
         self._commands, self._kept, self._tellings, self._unanswered = PersonCommands(), {}, [], []
         self.latest = self._fault = None
 
+    @contextmanager
+    def preparation(self) -> Iterator[None]:
+        """Begins no story meanwhile."""
+        self._is_preparing = True
+        try:
+            yield
+        finally:
+            self._is_preparing = False
+
     # -- beginnings
 
     def _flow_started(self, event: FlowStarted) -> None:
-        if self._sources.facts.began_ns is None:
+        if self._sources.facts.began_ns is None or self._is_preparing:
             return
         self._begin_fault()
         if event.kind == "fault":

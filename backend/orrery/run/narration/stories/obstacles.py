@@ -3,7 +3,16 @@
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from orrery.controllers.workloads.reasons import CreationRefused, JobFailed, PodsAwaited, ReplicasAwaited, RolloutHeld
+from orrery.controllers.workloads.reasons import (
+    CreationRefused,
+    JobBackOff,
+    JobFailed,
+    PodInTurn,
+    PodsAwaited,
+    ReplicasAwaited,
+    RolloutHeld,
+    Suspended,
+)
 from orrery.kernel import LocalizedText, localized
 from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.objects import Object, dig, find_condition, is_deleting, node_name_of, pod_is_terminal, uid_of
@@ -16,6 +25,8 @@ from orrery.run.narration.stories.wording import called, image_name, short
 
 CRASHES = "crashes"  # the key of an obstacle that goes away for a moment at each restart
 OTHER = "other"  # and of one that has no short words here
+OWN, RETRY = "own", "retry"  # their causes are whole statements about the workload
+STALLS = ("api", SCHEDULER, CONTROLLERS)  # and those of the control plane
 LONGEST_CAUSE = 105
 NO_API = localized("the API server is not answering", "API 서버가 응답하지 않습니다")
 NO_CONTROLLERS = localized("no controller manager is working", "동작하는 컨트롤러 매니저가 없습니다")
@@ -23,7 +34,7 @@ _NO_SCHEDULER = localized("no scheduler is working", "동작하는 스케줄러�
 
 
 class StoryObstacle(NamedTuple):
-    """`cause` is a clause, and `background` the whole answer of *Why?*. Unless it `is_lasting`, time may end it."""
+    """`cause` is a clause, and `background` adds to it. Unless it `is_lasting`, time may end it."""
 
     key: str
     cause: str
@@ -36,11 +47,16 @@ def obstacle_of(inquiry: WhyInquiry, document: Object, refusals: Mapping[str, st
     """Returns what an object is waiting for. `refusals` has the scheduler's reason for each Pod that does not fit."""
     chain = chain_of(inquiry, document)
     root = chain[-1]
+    if found := next(filter(None, map(_of_workload, chain)), None):
+        return StoryObstacle(*found, answer_of(chain[-1:]) if root.outlook == "blocked" else "", found[0] != RETRY)
     if root.outlook in ("settled", "unknown") or isinstance(root.reason, PodsAwaited | ReplicasAwaited | RolloutHeld):
         return None
     pod = next((each.about for each in reversed(chain) if each.about and each.about["kind"] == "Pod"), None)
     key, cause = _of_control_plane(inquiry, document, pod) or _of_reason(root) or _of_pod(chain, pod, refusals)
-    return StoryObstacle(key, cause, answer_of(chain), root.outlook == "blocked" or key == CRASHES, pod)
+    return StoryObstacle(
+        key, cause, answer_of(chain[:1] if cause == root.text else chain[-1:]),
+        root.outlook == "blocked" or key == CRASHES, pod,
+    )
 
 
 def answer_of(chain: list[ChainLink]) -> LocalizedText:
@@ -69,9 +85,32 @@ def _of_reason(root: ChainLink) -> tuple[str, str] | None:
             )
         case CreationRefused():
             return "refused", localized("the API server refuses its Pods", "API 서버가 Pod 생성을 거부합니다")
+    return None
+
+
+def _of_workload(link: ChainLink) -> tuple[str, str] | None:
+    """Returns a controller's own reason where it says more than the state of any Pod."""
+    match link.reason:
+        case Suspended():
+            return OWN, link.text
+        case JobFailed("BackoffLimitExceeded", _, limit):
+            return OWN, localized(
+                "the Job has failed for good: its Pods kept failing, and backoffLimit={limit} allows no more retries",
+                "Pod가 계속 실패했고 backoffLimit={limit}에 따라 더 재시도하지 않으므로 Job이 실패했습니다",
+                limit=limit,
+            )
         case JobFailed(why):
-            return "failed", localized(
-                "the Job controller has given up ({why})", "Job 컨트롤러가 재시도를 포기했습니다({why})", why=short(why)
+            return OWN, localized("the Job has failed for good ({why})", "Job이 실패했습니다({why})", why=short(why))
+        case JobBackOff():
+            return RETRY, localized(
+                "a Pod of the Job has failed, so its controller waits a while and then creates another",
+                "Job의 Pod가 실패해, 컨트롤러가 잠시 기다린 뒤 새 Pod를 만듭니다",
+            )
+        case PodInTurn(pod, True):
+            return "outdated", localized(
+                "{pod} is not ready on the old template, and is replaced only if you delete it",
+                "이전 템플릿의 {pod}(이/가) 준비되지 않았고, 직접 삭제해야만 교체됩니다",
+                pod=short(pod),
             )
     return None
 
@@ -82,10 +121,19 @@ def _of_pod(chain: list[ChainLink], pod: Object | None, refusals: Mapping[str, s
         is_refused = (find_condition(pod, "PodScheduled") or {}).get("status") == "False"
         if is_refused and root.about is pod and uid_of(pod) in refusals:
             return "unschedulable", refusals[uid_of(pod)]
+        scheduler = dig(pod, "spec", "schedulerName", default="default-scheduler")
+        if not node_name_of(pod) and not is_refused and scheduler != "default-scheduler":
+            return OTHER, localized(
+                "it asks for the scheduler {name}, which has not placed it",
+                "지정된 스케줄러 {name}(이/가) 이 Pod를 배치하지 않았습니다",
+                name=short(scheduler),
+            )
         if found := next(filter(None, (_of_container(pod, each) for each in statuses(pod))), None):
             return found
     own = [each for each in chain if each.about is pod or each is root]
-    brief = next((each.text for each in reversed(own) if len(each.text) <= LONGEST_CAUSE), "")
+    brief = next(
+        (each.text for each in reversed(own) if len(each.text) <= LONGEST_CAUSE and "Orrery" not in each.text), ""
+    )
     if brief or pod is None:
         return OTHER, brief or root.text
     if dig(pod, "status", "phase") == "Running" and not is_deleting(pod):
@@ -117,6 +165,6 @@ def _of_container(pod: Object, status: Object) -> tuple[str, str] | None:
         )
     return CRASHES, localized(
         "{pod} keeps exiting with code {code}",
-        "{pod}(이/가) 종료 코드 {code}(으로/로) 계속 끝납니다",
+        "{pod}(이/가) 종료 코드 {code}(으로/로) 계속 종료됩니다",
         pod=called(pod), code=end.get("exitCode", 0),
     )

@@ -1,14 +1,19 @@
 """The two ways in which a story begins: with a person's command, or with a fault."""
 
+from dataclasses import replace
+
 from orrery.controllers.common.reports import has_pods
 from orrery.kernel import localized
+from orrery.run.diagnosis.causes.sentences import MOST_NAMES
+from orrery.run.diagnosis.chains.following import chain_of
 from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
 from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.obstacles import answer_of
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
 from orrery.run.narration.stories.teller import DONE, OUTAGE, Storyteller
 from orrery.run.narration.stories.wording import both, called, names, short
-from orrery.run.narration.stories.workload import FollowedWorkload, nodes_of
+from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
 
 
 class CommandTeller(Storyteller):
@@ -37,12 +42,17 @@ class CommandTeller(Storyteller):
         self.follow([FollowedWorkload(self.sources.objects, write.stored)])
 
     def command_went_on(self, command: PersonCommand) -> None:
-        known = {each.stored.id for each in self.writes}
+        known = {each.stored.id: at for at, each in enumerate(self.writes)}
         for write in command.writes:
-            if write.stored.id not in known and self.takes(self.sources, write):
-                known.add(write.stored.id)
+            if (at := known.get(write.stored.id)) is not None:
+                if self.takes(self.sources, write):
+                    self.writes[at] = replace(write, before=self.writes[at].before)
+            elif self.takes(self.sources, write):
+                known[write.stored.id] = len(self.writes)
                 self.writes.append(write)
                 self.take(write)
+        others = (each for each in command.writes if each.stored.id not in known and each.kind in OWNERS)
+        self.follow([FollowedWorkload(self.sources.objects, each.stored) for each in others if not each.is_deletion])
         self.command = command
         self.story.title, first = self.opening()
         self.story.retell(first)
@@ -69,8 +79,10 @@ class CommandTeller(Storyteller):
         )
         parts = {"name": names(each.name for each in self.workloads), "pods": has_pods(len(ready)), "time": self.took}
         if not ready:
+            document = self.workloads[0].document
+            background = answer_of(chain_of(self.sources.inquire(), document)) if document is not None else ""
             sentence = localized("{name} has no running Pods.", "{name}에는 실행 중인 Pod가 없습니다.")
-        filled = sentence.filled(parts | {"nodes": names(nodes_of(ready) or ["-"])})
+        filled = sentence.filled(parts | {"nodes": _places(nodes_of(ready))})
         self.conclude(title, both(filled, self.recovery()), background)
 
 
@@ -87,3 +99,9 @@ class InjectionTeller(Storyteller):
     @classmethod
     def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
         return True
+
+
+def _places(nodes: list[str]) -> str:
+    return (
+        names(nodes) if 0 < len(nodes) <= MOST_NAMES else localized("{count} nodes", "노드 {count}개", count=len(nodes))
+    )

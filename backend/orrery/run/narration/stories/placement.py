@@ -16,12 +16,12 @@ REFUSALS_KEPT = 500
 _FILTERING = ("asks", "filter", "fits", "refused")
 _FILTER = localized("Filter", "필터")
 _ON_FILTERS = localized(
-    "Filters compare what the Pod requests with what other Pods have already requested, not with actual use.",
-    "필터는 실제 사용량이 아니라, 이 Pod의 요청량을 다른 Pod가 이미 요청한 양과 비교합니다.",
+    "Filters compare what the Pod requests with the room left by other Pods' requests, not with actual use.",
+    "필터는 이 Pod의 요청량을 노드에서 다른 Pod의 요청량을 빼고 남은 양과 비교합니다. 실제 사용량은 보지 않습니다.",
 )
 _LEADS = {
     "NodeResourcesFit": localized(
-        "the smallest share of its CPU and memory is requested", "CPU와 메모리가 요청된 비율이 가장 낮기 때문입니다"
+        "the smallest share of its CPU and memory is requested", "CPU와 메모리의 요청 비율이 가장 낮기 때문입니다"
     ),
     "NodeResourcesBalancedAllocation": localized(
         "its CPU and memory stay best balanced with this Pod",
@@ -72,13 +72,14 @@ class PlacementSteps:
         if is_first or (event.preemption is not None and not self._story.has("preempt")):
             self.followed = event.uid
         if is_first and self._story.state == "running":
+            background = _ON_FILTERS if "Insufficient" in event.message else ""
             sentence = localized(
                 "The scheduler looks for a node for {pod}, but {cause}.",
                 "스케줄러가 {pod}의 노드를 찾지만 {cause}.",
                 pod=short(pod_name(event.pod)), cause=cause,
             )
             self._tell(
-                StepText("filter", _FILTER, sentence, _ON_FILTERS, "wait", [f"pod:{event.uid}"]), event, _FILTERING
+                StepText("filter", _FILTER, sentence, background, "wait", [f"pod:{event.uid}"]), event, _FILTERING
             )
         if event.preemption is not None and event.preemption.victims and event.uid == self.followed:
             self._tell(preempting(event, event.preemption), event, ("preemption",))
@@ -162,7 +163,7 @@ def _score(event: SchedulingDecision, node: str) -> StepText:
     if event.ties > 1:
         sentence = localized(
             "{count} workers tie for the highest score, so the scheduler picks one at random: {node}.",
-            "워커 {count}개가 최고점으로 같아 스케줄러가 무작위로 {node}(을/를) 고릅니다.",
+            "워커 {count}개가 최고 점수로 동점이어서 스케줄러가 무작위로 {node}(을/를) 고릅니다.",
             count=event.ties, node=short(node),
         )
     elif len(plugins) == 1 and plugins[0] in _LEADS:

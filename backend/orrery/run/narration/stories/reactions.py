@@ -6,7 +6,7 @@ from orrery.machinery.resources import PODS
 from orrery.run.facts.causal.log import ORIGINS, CausalFact
 from orrery.run.narration.stories.story import StepText
 from orrery.run.narration.stories.teller import Storyteller
-from orrery.run.narration.stories.wording import as_sentence, fits
+from orrery.run.narration.stories.wording import LONGEST_TITLE, as_sentence, fits
 from orrery.run.narration.stories.workload import workloads_of
 from orrery.run.words import names
 
@@ -53,7 +53,7 @@ class StoryReactions:
         sentence = localized("{statement}.", statement=said) if actor is fact.actor else as_sentence(said)
         if fits(sentence):
             self._actors[fact.actor] = None
-            title = localized("Reaction", "반응")
+            title = fact.actor if len(fact.actor) <= LONGEST_TITLE else localized("Reaction", "반응")
             self._teller.story.tell(
                 StepText(fact.actor, title, sentence, fact.setting, about=[fact.subject] if fact.subject else [])
             )

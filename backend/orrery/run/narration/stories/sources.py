@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from orrery.cluster import Cluster
-from orrery.machinery.objects import Object, node_name_of
+from orrery.machinery.objects import Object, find_condition, node_name_of, uid_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.run.diagnosis.chains.inquiry import WhyInquiry
 from orrery.run.diagnosis.faults.control_plane import ControlPlane
@@ -42,6 +42,11 @@ class StorySources:
 
     def pods_on(self, *nodes: str) -> list[Object]:
         return [pod.document for pod in self.objects.all_of(PODS) if node_name_of(pod.document) in nodes]
+
+    def unschedulable_pods(self) -> set[str]:
+        """Returns the uids of the Pods that the scheduler has found no node for."""
+        pods = (each.document for each in self.objects.all_of(PODS) if not node_name_of(each.document))
+        return {uid_of(pod) for pod in pods if find_condition(pod, "PodScheduled") is not None}
 
     def is_on(self, host: str) -> bool:
         found = self.cluster.kernel.hosts.get(host)

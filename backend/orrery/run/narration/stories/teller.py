@@ -6,8 +6,9 @@ from orrery.kernel import SECOND, TraceEvent, localized
 from orrery.run.diagnosis.causes.sentences import with_causes
 from orrery.run.diagnosis.services.downtime import Downtime
 from orrery.run.narration.stories.commands import PersonCommand
-from orrery.run.narration.stories.obstacles import CRASHES, OTHER, StoryObstacle, obstacle_of
+from orrery.run.narration.stories.obstacles import CRASHES, OTHER, OWN, RETRY, STALLS, StoryObstacle, obstacle_of
 from orrery.run.narration.stories.placement import PlacementSteps
+from orrery.run.narration.stories.preemption import room_made
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
 from orrery.run.narration.stories.wording import as_sentence, called, duration, fitting, pod_addresses
@@ -17,6 +18,7 @@ from orrery.scheduler.events import SchedulingDecision
 
 CONFIRMS_NS = 2 * SECOND  # an obstacle or an outage is named once it has lasted so long
 RETRIES_NS = 8 * SECOND  # an unusual one only after the first retries, which often succeed
+FOLLOWS_NS = 11 * SECOND // 10  # until all nodes send requests to a Pod that has become ready
 STEADY_NS = 15 * SECOND  # after crashes, Pods have to stay ready so long
 SLOW_NS = 12 * SECOND  # after so long without a step, a story says what takes the time
 PATIENCE_NS = 420 * SECOND  # and after so long it no longer expects an end
@@ -41,8 +43,11 @@ class Storyteller:
         self.is_latest = True
         self._downtimes: dict[int, Downtime] = {}  # that the story has caused
         self._earlier = [each for each in sources.availability.lasting() if not each.is_starting]  # that it may end
-        self._seen: tuple[str, int] = ("", 0)  # the key of the obstacle, and since when it is there
+        self._unplaced = sources.unschedulable_pods()  # for which the action may make room
+        self._seen: tuple[str, int] = ("", 0)  # what the obstacle is, and since when it is there
+        self._blocks = ""  # the key of the last obstacle that was told
         self._troubled_ns = 0  # when a workload was last seen incomplete
+        self._complete_ns = 0  # and since when all are complete; 0: they are not
 
     # -- for subclasses
 
@@ -58,9 +63,13 @@ class Storyteller:
             return
         if any(each.may_own(event.pod, event.uid) for each in self.workloads):
             self.placement.decided(event)
+        elif self.is_latest and event.selected and event.uid in self._unplaced and self.story.steps:
+            self.story.tell(room_made(event))
 
     def stuck(self, workload: FollowedWorkload, obstacle: StoryObstacle) -> str:
         """Returns the sentence for an obstacle that time does not remove."""
+        if obstacle.key == OWN:
+            return as_sentence(obstacle.cause)
         if obstacle.key == CRASHES:
             return localized(
                 "{cause}, so the kubelet waits longer and longer before each restart.",
@@ -108,7 +117,7 @@ class Storyteller:
 
     @property
     def took(self) -> str:
-        return duration(self.sources.now_ns - self.story.began_ns)
+        return duration((self._complete_ns or self.sources.now_ns) - self.story.began_ns)
 
     # -- outages
 
@@ -180,7 +189,9 @@ class Storyteller:
         workload = next((each for each in self.workloads if not each.is_gone and not self.is_settled(each)), None)
         if workload is None or workload.document is None:
             self._seen = ("", 0)
+            self._complete_ns = self._complete_ns or (self.sources.now_ns if self._troubled_ns else 0)
             return False
+        self._complete_ns = 0
         now_ns = self._troubled_ns = self.sources.now_ns
         is_slow = self.story.quiet_ns >= SLOW_NS and not only_lasting
         if self.story.quiet_ns >= SECOND // 2:
@@ -195,10 +206,17 @@ class Storyteller:
         return workload.is_complete
 
     def _name_obstacle(self, workload: FollowedWorkload, obstacle: StoryObstacle | None, is_slow: bool) -> None:
+        sentence: str
+        identity = "" if obstacle is None else obstacle.cause if obstacle.key == OTHER else obstacle.key
+        if self._seen[0] != identity and not (obstacle is None and self._seen[0] == CRASHES):
+            self._seen = (identity, self.sources.now_ns)
         if obstacle is None:
+            if self._blocks == self.story.latest_key != CRASHES and self.sources.now_ns - self._seen[1] >= CONFIRMS_NS:
+                sentence = localized(
+                    "{name} is no longer held up.", "{name}(이/가) 다시 진행됩니다.", name=workload.name
+                )
+                self.story.tell(StepText("goes-on", localized("Going on", "진행"), sentence, about=[workload.address]))
             return
-        if self._seen[0] != obstacle.key:
-            self._seen = (obstacle.key, self.sources.now_ns)
         about = [*pod_addresses([obstacle.pod] if obstacle.pod else ()), workload.address]
         is_retry = self.story.latest_key == CRASHES and obstacle.pod is not None and obstacle.key != "unschedulable"
         confirms_ns = RETRIES_NS if obstacle.key == OTHER else CONFIRMS_NS
@@ -206,14 +224,27 @@ class Storyteller:
             return
         if obstacle.is_lasting:
             sentence = fitting(self.stuck(workload, obstacle), as_sentence(obstacle.cause), _still_short(workload))
+            self._blocks = obstacle.key
             self.story.block(StepText(obstacle.key, BLOCKED, sentence, obstacle.background, "bad", about))
-        elif is_slow and self.story.state == "running" and not self.story.has("slow"):
-            sentence = fitting(as_sentence(obstacle.cause), _still_short(workload))
+        elif (
+            (is_slow or obstacle.key in (*STALLS, RETRY))
+            and self.story.state == "running"
+            and not self.story.has("slow")
+        ):
+            waits = localized(
+                "{name} has to wait, because {cause}.",
+                "{cause}. 그래서 {name}(은/는) 기다려야 합니다.",
+                name=workload.name, cause=obstacle.cause,
+            )
+            is_stall = obstacle.key in STALLS
+            sentence = fitting(waits if is_stall else "", as_sentence(obstacle.cause), _still_short(workload))
             self.story.tell(StepText("slow", WAITING, sentence, obstacle.background, "wait", about))
 
     def is_over(self) -> bool:
         """Returns whether the workloads are complete and the Services up; otherwise it tells what is in the way."""
         if self.tell_obstacle() or self.tell_outage(is_lasting=True):
+            return False
+        if self.sources.now_ns - self._complete_ns < FOLLOWS_NS and any(each.is_served for each in self.workloads):
             return False
         return not self.story.has(CRASHES) or self.sources.now_ns - self._troubled_ns >= STEADY_NS
 

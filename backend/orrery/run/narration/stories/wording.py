@@ -10,7 +10,7 @@ from orrery.run.words.names import cut, pod_name
 
 # In characters. A sentence with short names has about 110.
 LONGEST_SENTENCE, LONGEST_KOREAN, LONGEST_BACKGROUND = 140, 110, 260
-LONGEST_NAME = 24
+LONGEST_NAME, LONGEST_TITLE = 24, 25
 _PARTICLES = re.compile(r"\((\w+)/\w+\)")  # the page shows one of the two
 
 
@@ -57,7 +57,7 @@ def pod_addresses(pods: Iterable[Object]) -> list[str]:
 
 
 def duration(span_ns: int) -> str:
-    minutes, seconds = divmod(max(1, round(span_ns / SECOND)), 60)
+    minutes, seconds = divmod(max(1, span_ns // SECOND), 60)
     if not minutes:
         return localized("{count} s", "{count}초", count=seconds)
     if not seconds:

@@ -1,6 +1,6 @@
 """A Pod or its owner, with the Pods that it has now."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from orrery.machinery.objects import (
     Object,
@@ -8,6 +8,7 @@ from orrery.machinery.objects import (
     controller_of,
     dig,
     is_deleting,
+    labels_of,
     name_of,
     namespace_of,
     node_name_of,
@@ -16,7 +17,7 @@ from orrery.machinery.objects import (
     pod_phase,
     uid_of,
 )
-from orrery.machinery.resources import PODS, REPLICASETS, by_kind
+from orrery.machinery.resources import PODS, REPLICASETS, SERVICES, by_kind
 from orrery.run.facts.objects.stored import Objects, Stored, top_owner
 from orrery.run.narration.stories.wording import called, short
 
@@ -74,6 +75,11 @@ class FollowedWorkload:
         return int(dig(self.document, "spec", "parallelism" if self.kind == "Job" else "replicas", default=1))
 
     @property
+    def is_served(self) -> bool:
+        """Whether a Service selects its Pods."""
+        return any(has_service(self._objects, self._stored.namespace, labels_of(pod)) for pod in self.active[:1])
+
+    @property
     def is_gone(self) -> bool:
         return self.document is None or is_deleting(self.document)
 
@@ -110,6 +116,12 @@ def workloads_of(objects: Objects, pods: Iterable[Object]) -> list[FollowedWorkl
             owners.setdefault(found.id, found)
     followed = [each for each in owners.values() if each.resource.kind in (*OWNERS, "Pod")]
     return [FollowedWorkload(objects, each) for each in followed[:MOST_FOLLOWED]]
+
+
+def has_service(objects: Objects, namespace: str, labels: Mapping[str, str]) -> bool:
+    services = (each for each in objects.all_of(SERVICES) if each.namespace == namespace)
+    selectors = (dig(each.document, "spec", "selector") for each in services)
+    return any(each and each.items() <= labels.items() for each in selectors)
 
 
 def can_move(pod: Object) -> bool:

@@ -47,6 +47,11 @@ def of_budget(reason: BudgetReason | EvictionRefused, name: str) -> str:
                 "{name} protects nothing, because its selector matches no Pod",
                 "셀렉터에 맞는 Pod가 없어 {name}(은/는) 아무것도 보호하지 않습니다", name=name,
             )
+        case BudgetCounted(_, _, _, 0, "maxUnavailable=0" | "maxUnavailable=0%" | "minAvailable=100%" as setting):
+            return localized(
+                "{name} never allows an eviction, however many Pods there are ({setting})",
+                "{name}(은/는) Pod가 몇 개든 축출을 허용하지 않습니다({setting})", name=name, setting=setting,
+            )
         case BudgetCounted(_, 0, _, 0, setting):
             return localized(
                 "{name} allows no eviction, because none of its Pods is healthy ({setting})",

@@ -66,7 +66,7 @@ def is_refusal(teller: Storyteller) -> bool:
 
 def changed_again(write: PersonWrite) -> str:
     return localized(
-        "A later action has changed {name} again, so that action's story continues from here.",
-        "이후의 작업이 {name}(을/를) 다시 바꿔, 여기서부터는 그 작업의 이야기로 이어집니다.",
+        "A later action has changed {name} again, which replaces this goal.",
+        "이후의 작업이 {name}(을/를) 다시 바꿔 이 목표는 대체되었습니다.",
         name=short(write.stored.name),
     )

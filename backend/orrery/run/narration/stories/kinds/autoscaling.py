@@ -5,7 +5,7 @@ from orrery.controllers.autoscaling import reasons
 from orrery.controllers.common.reports import has_pods
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import Object, dig, labels_of, uid_of
-from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, SERVICES, by_kind
+from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, by_kind
 from orrery.run.facts.objects.stored import Stored
 from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.kinds.scaling import replicas_of
@@ -14,7 +14,7 @@ from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import StepText
 from orrery.run.narration.stories.teller import BLOCKED, WAITING
 from orrery.run.narration.stories.wording import as_sentence, both, duration, fitting, short
-from orrery.run.narration.stories.workload import FollowedWorkload
+from orrery.run.narration.stories.workload import FollowedWorkload, has_service
 from orrery.run.words.reasons import clause
 
 MEASURES_NS = 50 * SECOND  # until the metrics, and the autoscaler's next check, reflect a change
@@ -42,11 +42,8 @@ def _is_load(sources: StorySources, workload: Stored) -> bool:
         for key in ("command", "args")
         for word in each.get(key) or ()
     )
-    if not any("http://" in word for word in words):
-        return False
-    services = (each for each in sources.objects.all_of(SERVICES) if each.namespace == workload.namespace)
-    selectors = (dig(each.document, "spec", "selector") for each in services)
-    return not any(each and each.items() <= labels_of(template).items() for each in selectors)
+    is_served = has_service(sources.objects, workload.namespace, labels_of(template))
+    return any("http://" in word for word in words) and not is_served
 
 
 def _autoscaler(sources: StorySources, write: PersonWrite) -> Stored | None:
@@ -157,7 +154,7 @@ class AutoscalingTeller(CommandTeller):
         reading = getattr(reason, "reading", None)
         change = localized(
             "So the autoscaler goes from {was} to {now}.",
-            "그래서 오토스케일러가 {was}개에서 {now}로 조정합니다.",
+            "그래서 오토스케일러가 {now}로 조정합니다(기존 {was}개).",
             was=was, now=has_pods(target.wanted),
         )
         sentence = both(_measured(reading), change) if reading is not None else as_sentence(clause(reason))

@@ -13,7 +13,7 @@ from orrery.run.narration.stories.reactions import SETTLES_NS, StoryReactions
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
 from orrery.run.narration.stories.teller import BLOCKED, DONE, STORED
-from orrery.run.narration.stories.wording import as_sentence, both, fitting, short
+from orrery.run.narration.stories.wording import as_sentence, both, fitting, names, short
 from orrery.run.words.names import cut
 
 CLEANS_UP_NS = 60 * SECOND
@@ -25,8 +25,8 @@ _WATCHED = localized(
 # What an object of a kind means, when it is created or changed.
 _MEANINGS = {
     "NetworkPolicy": localized(
-        "The Pods that a policy selects only get the traffic that some policy allows.",
-        "정책에 선택된 Pod는 어떤 정책이든 허용한 트래픽만 주고받습니다.",
+        "In the directions that a policy covers, its Pods only have the traffic that some policy allows.",
+        "정책이 선택한 Pod는 해당 방향(인그레스/이그레스)에서 하나 이상의 정책이 허용한 트래픽만 쓸 수 있습니다.",
     ),
     "ResourceQuota": localized(
         "The API server checks a quota when something is created, so existing Pods stay.",
@@ -102,7 +102,13 @@ class ChangeTeller(CommandTeller):
         if self.workloads and all(each.is_gone for each in self.workloads):
             return localized("The Pods that it affected are gone too.", "영향을 받은 Pod도 사라졌습니다.")
         if self.workloads:
-            return localized("The Pods that it affected have settled.", "영향을 받은 Pod는 안정되었습니다.")
+            return localized(
+                "All Pods of {names} are ready again.",
+                "{names}의 Pod가 다시 모두 준비되었습니다.",
+                names=names(each.name for each in self.workloads if not each.is_gone),
+            )
+        if self.story.has("bind"):
+            return localized("A Pod that was waiting has a node now.", "기다리던 Pod가 노드를 배정받았습니다.")
         return localized("No Pod had to be started or stopped.", "시작하거나 종료해야 하는 Pod는 없었습니다.")
 
     def _conclude(self, document: Object) -> None:
@@ -158,8 +164,8 @@ def _of_node(write: PersonWrite) -> str:
         return ""
     form = (
         localized(
-            "{node} gets the taint {key}, which drives out all Pods that do not tolerate it.",
-            "{node}에 {key} 테인트가 붙어, 이를 용인하지 않는 Pod는 모두 축출됩니다.",
+            "{node} gets the taint {key}, which deletes all Pods there that do not tolerate it.",
+            "{node}에 {key} 테인트가 붙어, 이를 용인하지 않는 Pod는 모두 삭제됩니다.",
         )
         if taint.get("effect") == "NoExecute"
         else localized(

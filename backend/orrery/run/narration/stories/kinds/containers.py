@@ -10,7 +10,7 @@ from orrery.run.narration.stories.faults import InjectedFault
 from orrery.run.narration.stories.openings import InjectionTeller
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, RECOVERED
+from orrery.run.narration.stories.teller import BLOCKED, FOLLOWS_NS, RECOVERED
 from orrery.run.narration.stories.wording import both, called, duration, short
 from orrery.run.narration.stories.workload import workloads_of
 from orrery.run.words import settings
@@ -34,6 +34,7 @@ class ContainerTeller(InjectionTeller):
         self._spec = container_of(pod, self._container)
         self._about = [f"pod:{self._uid}"]
         self._restarted_ns: int | None = None
+        self._ready_ns = 0
         self._owners = workloads_of(sources.objects, [pod])
 
     @classmethod
@@ -61,7 +62,7 @@ class ContainerTeller(InjectionTeller):
                 ),
                 localized(
                     "A container that exceeds its CPU limit is only slowed down, but memory cannot be taken back.",
-                    "CPU는 한도를 넘으면 느려질 뿐이지만, 메모리는 돌려받을 수 없습니다.",
+                    "CPU 한도를 넘은 컨테이너는 느려질 뿐이지만, 메모리는 회수할 수 없습니다.",
                 ),
             )
         elif event.state == "running":
@@ -80,7 +81,7 @@ class ContainerTeller(InjectionTeller):
     def _probe_failed(self, probe: str) -> None:
         setting = localized(
             "A probe is a regular check by the kubelet. It has to fail several times in a row ({setting}).",
-            "프로브는 kubelet이 주기적으로 하는 검사이며, 여러 번 연속으로 실패해야 합니다({setting}).",
+            "프로브는 kubelet이 주기적으로 하는 검사이며, 여러 번 연속으로 실패해야 조치가 취해집니다({setting}).",
             setting=settings.probe(self._spec, probe, passes=False),
         )
         if probe == "readiness":
@@ -117,6 +118,7 @@ class ContainerTeller(InjectionTeller):
         lasts = self.fault.name != "crash-container" and inquiry.has_fault(
             pod, self._container, self.fault.name, now_ns
         )
+        self._ready_ns = (self._ready_ns or now_ns) if pod_is_ready(pod) else 0
         back_off = inquiry.report(pod, RestartBackOff)
         if back_off is not None and self.story.state == "running":
             self._back_off(back_off.reason)
@@ -124,7 +126,7 @@ class ContainerTeller(InjectionTeller):
             self._hang()
         elif lasts and self.fault.name == LEAK and not self.story.has("killed"):
             self._leak(inquiry.memory_mib(pod).get(self._container))
-        elif pod_is_ready(pod) and not (lasts and self.fault.name == LOOP) and self._has_settled():
+        elif self._ready_ns and not (lasts and self.fault.name == LOOP) and self._has_settled():
             self._conclude(lasts)
         elif not lasts and self.story.quiet_ns > 30 * SECOND:
             self.workloads = self._owners
@@ -147,7 +149,11 @@ class ContainerTeller(InjectionTeller):
 
     def _has_settled(self) -> bool:
         is_told = self._restarted_ns is not None or self.fault.name != "crash-container"
-        return is_told and self.sources.now_ns - (self._restarted_ns or 0) >= SETTLES_NS and self.harm() is None
+        return (
+            is_told
+            and self.sources.now_ns - max(self._restarted_ns or 0, self._ready_ns) >= FOLLOWS_NS
+            and self.harm() is None
+        )
 
     def _back_off(self, reason: RestartBackOff) -> None:
         if self.fault.name != LOOP:
@@ -219,14 +225,14 @@ class ContainerTeller(InjectionTeller):
         limit = dig(self._spec, "resources", "limits", "memory")
         sentence = (
             localized(
-                "Nothing steps in while the container stays below its memory limit of {limit}.",
-                "컨테이너가 메모리 한도 {limit} 아래에 있는 동안에는 아무도 개입하지 않습니다.",
+                "Unless the node runs short, nothing steps in below the container's memory limit of {limit}.",
+                "노드의 메모리가 부족하지 않은 한, 메모리 한도 {limit} 미만에서는 아무 조치도 없습니다.",
                 limit=short(str(limit)),
             )
             if limit
             else localized(
                 "The container has no memory limit, so it can grow until its node runs short.",
-                "컨테이너에 메모리 한도가 없어 노드의 메모리가 부족해질 때까지 늘어납니다.",
+                "컨테이너에 메모리 한도가 없어 노드의 메모리가 부족해질 때까지 사용량이 늘 수 있습니다.",
             )
         )
         used = localized("It uses {used} MiB.", "현재 {used} MiB입니다.", used=used_mib) if used_mib else ""
@@ -251,7 +257,7 @@ class ContainerTeller(InjectionTeller):
                     "result", localized("Not replaced", "대체 없음"),
                     localized(
                         "{pod} has ended for good, and no controller replaces it.",
-                        "{pod}(이/가) 완전히 끝났고, 이를 대체할 컨트롤러는 없습니다.",
+                        "{pod}(이/가) 완전히 종료되었고, 이를 대체할 컨트롤러는 없습니다.",
                         pod=self._name,
                     ),
                     tone="bad", about=self._about,
@@ -263,7 +269,7 @@ class ContainerTeller(InjectionTeller):
                 both(
                     localized(
                         "{pod} has ended, and {name} has all the Pods that it wants again.",
-                        "{pod}(은/는) 끝났고, {name}(은/는) 필요한 Pod를 다시 모두 갖췄습니다.",
+                        "{pod}(은/는) 종료되었고, {name}(은/는) 필요한 Pod를 다시 모두 갖췄습니다.",
                         pod=self._name, name=self.workloads[0].name,
                     ),
                     self.recovery(),

@@ -71,7 +71,7 @@ class CreationTeller(CommandTeller):
         else:
             sentence = localized(
                 "The API server checks the request and stores the Pod in etcd. It has no node yet.",
-                "API 서버가 요청을 검사해 Pod를 etcd에 저장합니다. 아직 노드는 없습니다.",
+                "API 서버가 요청을 검사해 Pod를 etcd에 저장합니다. 아직 노드는 배정되지 않았습니다.",
             )
         title = localized("Create {subject}", "{subject} 생성", subject=self.subject())
         return title, StepText("opening", STORED, sentence, _ON_ETCD, about=[each.address for each in self.workloads])
@@ -122,7 +122,7 @@ class CreationTeller(CommandTeller):
         self.story.tell(StepText("bind", localized("Bind", "바인딩"), sentence, background, about=about))
 
     def _placed(self, first: FollowedWorkload, pods: list[Object]) -> None:
-        self.story.tell(placed(pods))
+        self.story.tell(placed(pods, first.wanted))
         is_ordered = dig(first.document, "spec", "podManagementPolicy") == "OrderedReady"
         if is_ordered and 0 < len(first.ready) < first.wanted:
             sentence = localized(
@@ -158,13 +158,21 @@ class CreationTeller(CommandTeller):
             self.conclude_ready(_RUNNING)
 
 
-def placed(pods: list[Object]) -> StepText:
-    """Returns the one step about scheduling in a story that has another subject."""
-    sentence = localized(
-        "The scheduler picks {nodes}, where the kubelet starts the containers.",
-        "스케줄러가 {nodes}(을/를) 고르고, 그곳의 kubelet이 컨테이너를 시작합니다.",
-        nodes=names(nodes_of(pods)),
+def placed(pods: list[Object], count: int) -> StepText:
+    """Returns the one step about scheduling in a story that has another subject. `count` Pods are new."""
+    first = next(node_name_of(pod) for pod in pods if node_name_of(pod))
+    form = (
+        localized(
+            "The scheduler picks {node}, where the kubelet starts the containers.",
+            "스케줄러가 {node}(을/를) 고르고, 그곳의 kubelet이 컨테이너를 시작합니다.",
+        )
+        if count == 1
+        else localized(
+            "The scheduler picks a node for each Pod, starting with {node}, and the kubelets there start them.",
+            "스케줄러가 {node}부터 시작해 Pod마다 노드를 고르고, 각 노드의 kubelet이 실행합니다.",
+        )
     )
+    sentence = form.filled({"node": short(first)})
     return StepText("placed", localized("Placed", "배치"), sentence, about=pod_addresses(pods))
 
 

@@ -4,6 +4,7 @@ from orrery.controllers.common.reports import has_pods
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import Object, controller_of, dig, is_deleting, pod_is_active, uid_of
 from orrery.machinery.resources import PODS
+from orrery.run.diagnosis.faults.control_plane import CONTROLLERS
 from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.kinds.creation import placed
 from orrery.run.narration.stories.obstacles import NO_CONTROLLERS, obstacle_of
@@ -65,7 +66,7 @@ class DeletionTeller(CommandTeller):
             )
             background = localized(
                 "The containers get {seconds} s to shut down before they are killed.",
-                "컨테이너는 강제 종료되기 전까지 {seconds}초의 종료 시간을 받습니다.",
+                "컨테이너가 유예 시간 {seconds}초 안에 종료되지 않으면 강제 종료됩니다.",
                 seconds=dig(write.after, "metadata", "deletionGracePeriodSeconds"),
             )
         about = [*(f"pod:{uid}" for uid in self._doomed), *(each.address for each in self.workloads)]
@@ -108,7 +109,7 @@ class DeletionTeller(CommandTeller):
                 )
             )
         if nodes_of(new):
-            self.story.tell(placed(new))
+            self.story.tell(placed(new, len(self._doomed)))
         self.tell_outage()
 
     def _collect(self) -> None:
@@ -133,16 +134,17 @@ class DeletionTeller(CommandTeller):
             return
         about = pod_addresses(left)
         if not any(map(is_deleting, left)):
-            if all(controller_of(pod) is None for pod in left):
+            is_stalled = not self.sources.inquire().silences.works(CONTROLLERS, self.sources.now_ns)
+            if not is_stalled and self.story.quiet_ns >= SLOW_STOP_NS:
                 self.conclude(
                     localized("Orphaned", "소유자 없음"),
                     localized(
-                        "Its Pods keep running without an owner, because the deletion did not cascade.",
-                        "연쇄 삭제가 아니어서 Pod는 소유자 없이 계속 실행됩니다.",
+                        "Its Pods keep running, because the deletion did not cascade.",
+                        "연쇄 삭제가 아니어서 Pod는 계속 실행됩니다.",
                     ),
                     about=about,
                 )
-            elif self.sources.outages.stall_at(self.sources.now_ns):
+            elif is_stalled:
                 self.story.block(
                     StepText(
                         "stalled", BLOCKED,

@@ -62,7 +62,7 @@ class DrainTeller(CommandTeller):
         )
         background = localized(
             "To evict a Pod is to ask the API server to delete it, if its disruption budget allows that.",
-            "축출은 PodDisruptionBudget이 허용할 때만 Pod를 삭제해 달라고 API 서버에 요청하는 것입니다.",
+            "축출은 API 서버에 Pod 삭제를 요청하는 것으로, PodDisruptionBudget(PDB)이 허용해야 삭제됩니다.",
         )
         about = [f"host:{self._node}", *pod_addresses(self._pods.values())]
         title = localized("Drain {node}", "{node} 드레인", node=node)
@@ -118,7 +118,7 @@ class DrainTeller(CommandTeller):
                     "allowed", localized("Allowed", "허용"),
                     localized(
                         "The budget now has a Pod to spare, so kubectl's next attempt succeeds.",
-                        "이제 예산에 여유가 생겨 kubectl의 다음 축출 요청이 받아들여집니다.",
+                        "이제 PDB에 여유가 생겨 kubectl의 다음 축출 요청이 받아들여집니다.",
                     ),
                     about=pod_addresses(new),
                 )
@@ -164,20 +164,20 @@ class DrainTeller(CommandTeller):
         if counted is None:
             sentence = localized(
                 "The drain cannot go on until the budgets that cover {pod} are changed.",
-                "{pod}에 적용되는 예산을 바꾸기 전에는 드레인이 진행되지 않습니다.",
+                "{pod}에 적용되는 PDB를 바꾸기 전에는 드레인이 진행되지 않습니다.",
                 pod=called(pod),
             )
         else:
             helps = counted.reason.setting.startswith("minAvailable") and "%" not in counted.reason.setting
             sentence = localized(
                 "The budget {name} requires {needed} to stay ready, and there is none to spare. {remedy}",
-                "예산 {name}(은/는) 준비된 {needed}를 요구하는데 여분이 없습니다. {remedy}",
+                "PDB {name}에 따라 {needed}가 준비 상태여야 하는데 여유가 없습니다. {remedy}",
                 name=short(name_of(budgets[0])), needed=has_pods(counted.reason.needed),
                 remedy=localized("Add a replica to continue.", "레플리카를 늘리면 계속됩니다.")
                 if helps
-                else localized("Relax it to continue.", "예산을 완화하면 계속됩니다."),
+                else localized("Relax it to continue.", "PDB를 완화하면 계속됩니다."),
             )
-        background = answer_of(chain_of(inquiry, pod))
+        background = answer_of(chain_of(inquiry, pod)[:2][-1:])
         self.story.block(StepText("budget", BLOCKED, sentence, background, "bad", pod_addresses([pod])))
 
     def _give_up(self, staying: list[Object]) -> None:
@@ -201,7 +201,7 @@ class DrainTeller(CommandTeller):
         if not self._pods:
             sentence = localized(
                 "{node} is drained already: it runs no Pods that could move.",
-                "{node}에는 옮길 Pod가 없어 이미 비어 있습니다.",
+                "{node}에는 옮길 Pod가 없어 이미 드레인된 상태입니다.",
                 node=node,
             )
         elif bare:

@@ -8,13 +8,13 @@ from orrery.run.narration.stories.faults import InjectedFault
 from orrery.run.narration.stories.openings import InjectionTeller
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.wording import both, short
+from orrery.run.narration.stories.wording import both, duration, short
 
 SETTLES_NS = SECOND
 FAILS_NS = 20 * SECOND  # an election that takes longer is not expected to succeed
 _NEW_LEADER = localized("New leader", "새 리더")
 _ON_ETCD = localized(
-    "etcd is the cluster's database. Its leader stores a write only when a majority of the members have it.",
+    "etcd is the cluster's database. Its leader commits a write only when a majority of the members have it.",
     "etcd는 클러스터의 데이터베이스입니다. 리더는 과반의 멤버가 받은 쓰기만 확정합니다.",
 )
 
@@ -35,10 +35,12 @@ class ElectionTeller(InjectionTeller):
         super().__init__(sources, story, fault)
         before = fault.before.quorum
         self._old_leader = before.leader if before is not None and before.state == "held" else None
-        self._open_ns = sources.now_ns  # when etcd was last seen without a working leader
+        self._lost_ns = self._open_ns = sources.now_ns  # the beginning and the end of the time without a leader
+        after = fault.after.quorum
+        self._has_lost_leader = after is not None and after.state in ("open", "shaken")
         self._won: VotesCounted | None = None
         if fault.start.kind == "election":
-            story.title = localized("An election in etcd", "etcd의 선거")
+            story.title = localized("An election in etcd", "etcd 리더 선출")
             self._time_out(fault.start.source)
 
     @property
@@ -58,6 +60,11 @@ class ElectionTeller(InjectionTeller):
         )
         return starts or _reach(fault.before.quorum) != _reach(fault.after.quorum)
 
+    @property
+    def _owns_election(self) -> bool:
+        """After a newer action, an election is this story's only if its own fault has called for it."""
+        return self.is_latest or (self._has_lost_leader and not self.story.has("lost"))
+
     def own_outages(self) -> tuple[str, ...]:
         return ("outage/quorum", "outage/api", "leader") if self.story.state != "done" else ()
 
@@ -68,7 +75,7 @@ class ElectionTeller(InjectionTeller):
         if isinstance(event, FlowStarted) and event.kind == "election":
             self.story.adopt(event.flow)
         can_win = {each.member for each in quorum.voters if each.can_win}
-        if quorum.state == "lost" or not self.has_opened:
+        if quorum.state == "lost" or not self.has_opened or not self._owns_election:
             return
         is_early = not self.story.has("timeout", "pre-vote", "vote")
         match event:
@@ -89,12 +96,13 @@ class ElectionTeller(InjectionTeller):
             StepText(
                 "timeout", localized("Timeout", "타임아웃"),
                 localized(
-                    "Each follower waits a random time for a heartbeat from the leader. {name} gives up first.",
-                    "팔로워는 저마다 무작위 시간만큼 리더의 하트비트를 기다립니다. {name}(이/가) 먼저 포기합니다.",
-                    name=_member(member),
+                    "Each follower waits a random time for a heartbeat from the leader. {name} times out first.",
+                    "팔로워는 저마다 무작위 시간만큼 리더의 하트비트를 기다립니다. {name}(이/가) 가장 먼저 "
+                    "타임아웃됩니다.", name=_member(member),
                 ),
                 localized(
-                    "The times differ so that usually only one member stands (election-timeout={ms}ms, up to twice "
+                    "The times differ so that usually only one member runs for leader (election-timeout={ms}ms, up to "
+                    "twice "
                     "that).",
                     "보통 한 멤버만 출마하도록 시간이 서로 다릅니다(election-timeout={ms}ms, 최대 두 배).",
                     ms=timing.election_ns // MILLISECOND,
@@ -110,12 +118,13 @@ class ElectionTeller(InjectionTeller):
                 "pre-vote", localized("Pre-vote", "사전 투표"),
                 localized(
                     "{name} asks whether it could win. {voter} hears no leader either, so it says yes.",
-                    "{name}(이/가) 당선될 수 있을지 묻습니다. {voter}도 리더의 소식이 없어 찬성합니다.",
+                    "{name}(이/가) 당선될 수 있을지 묻습니다. {voter}도 리더의 하트비트를 받지 못해 찬성합니다.",
                     name=_member(event.member), voter=_member(voter),
                 ),
                 localized(
-                    "Asking first keeps a member that is merely cut off from disturbing a healthy leader.",
-                    "먼저 물어보는 덕분에, 혼자 고립된 멤버가 정상인 리더를 방해하지 않습니다.",
+                    "Asking first keeps a member that is merely cut off from disturbing a healthy leader. Voters also "
+                    "check its log.",
+                    "먼저 물어보는 덕분에, 혼자 고립된 멤버가 정상인 리더를 방해하지 않습니다. 로그도 확인합니다.",
                 ),
                 about=[f"component:{event.member}"],
             )
@@ -144,7 +153,9 @@ class ElectionTeller(InjectionTeller):
         quorum = self.sources.quorum.now()
         if quorum is None:
             return
-        if quorum.state != "held":
+        if quorum.state == "held" and not self.story.has("lost"):
+            self._lost_ns = self.sources.now_ns
+        elif quorum.state != "held":
             self._open_ns = self.sources.now_ns
         if not self.has_opened:
             self.story.tell(self._opening(quorum))
@@ -227,13 +238,21 @@ class ElectionTeller(InjectionTeller):
 
     def _conclude(self, quorum: QuorumRecord, leader: str) -> None:
         size, about = len(quorum.voters), [f"component:{leader}"]
-        if self._won is not None and size > 1:
+        if self.story.has("lost") and not self.is_latest:
+            if self.sources.now_ns - self._open_ns >= SETTLES_NS:
+                sentence = localized(
+                    "etcd could not store anything for {time}, until enough members were back.",
+                    "멤버가 충분히 돌아올 때까지 etcd는 {time} 동안 아무것도 저장하지 못했습니다.",
+                    time=duration(self._open_ns - self._lost_ns),
+                )
+                self.conclude(localized("Quorum is back", "정족수 회복"), sentence, about=about)
+        elif self._won is not None and size > 1:
             self.conclude(
                 _NEW_LEADER,
                 localized(
                     "{votes} votes out of {size} are a majority, so {name} leads. No committed write was lost.",
-                    "{size}표 중 {votes}표로 과반을 얻어 {name}(이/가) 리더가 됩니다. 커밋된 쓰기는 잃지 않았습니다.",
-                    votes=len(self._won.granted), size=size, name=_member(leader),
+                    "{size}표 중 {votes}표로 과반을 얻어 {name}(이/가) 리더가 됩니다. 커밋된 쓰기는 유실되지 "
+                    "않았습니다.", votes=len(self._won.granted), size=size, name=_member(leader),
                 ),
                 localized(
                     "A committed write is on a majority, and so at least one voter had it.",

@@ -14,11 +14,11 @@ from orrery.machinery.objects import (
 )
 from orrery.run.diagnosis.faults.control_plane import CONTROLLERS
 from orrery.run.narration.stories.faults import InjectedFault
-from orrery.run.narration.stories.obstacles import NO_CONTROLLERS
+from orrery.run.narration.stories.obstacles import NO_API, NO_CONTROLLERS
 from orrery.run.narration.stories.openings import InjectionTeller
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, RECOVERED, WAITING, harm_sentence
+from orrery.run.narration.stories.teller import BLOCKED, CONFIRMS_NS, RECOVERED, WAITING, harm_sentence
 from orrery.run.narration.stories.wording import as_sentence, both, called, duration, fitting, names, pod_addresses
 from orrery.run.narration.stories.workload import can_move, workloads_of
 from orrery.run.words import settings
@@ -52,7 +52,7 @@ class LostNodesTeller(InjectionTeller):
 
     @classmethod
     def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
-        return not fault.is_repair and bool(_lost(sources, fault)) and fault.after.has_quorum and fault.after.has_entry
+        return not fault.is_repair and bool(_lost(sources, fault)) and not fault.has_stopped_api
 
     def on_event(self, event: TraceEvent) -> None:
         super().on_event(event)
@@ -66,6 +66,11 @@ class LostNodesTeller(InjectionTeller):
     def _is_off(self) -> bool:
         return not any(map(self.sources.is_on, self._nodes))
 
+    @property
+    def _has_evicted(self) -> bool:
+        """Whether a Pod was given up because of its node, and not deleted for another reason."""
+        return any(self.sources.facts.last(f"pod:{uid}", "evicted", "ended") for uid in self._pods)
+
     def advance(self) -> None:
         if not self.has_opened:
             self.story.tell(self._opening())
@@ -75,7 +80,7 @@ class LostNodesTeller(InjectionTeller):
         there = [pod for pod in self.sources.pods_on(*self._nodes) if uid_of(pod) in self._pods]
         staying = [pod for pod in there if pod_is_active(pod)]
         if not is_silent and self._has_left:
-            self._end_by_return(len(staying) == len(self._pods))
+            self._end_by_return()
         elif staying or not self._pods:
             self._wait(staying, is_silent)
         else:
@@ -83,8 +88,16 @@ class LostNodesTeller(InjectionTeller):
 
     def _opening(self) -> StepText:
         pods, outage = has_pods(len(self._pods)), self.outage()
+        sentence: str
         if self.fault.name == _SHUTDOWN:
-            title, sentence = localized("Shutting down", "종료 중"), self.fault.sentence
+            title, sentence = (
+                localized("Shutting down", "종료 중"),
+                localized(
+                    "{name} shuts down in an orderly way, so its programs are told to stop before the power goes.",
+                    "{name}(이/가) 정상 종료되므로, 전원이 꺼지기 전에 프로그램에 종료를 알립니다.",
+                    name=self._name,
+                ),
+            )
         elif self._is_off:
             title, sentence = (
                 localized("Power lost", "전원 꺼짐"),
@@ -155,14 +168,15 @@ class LostNodesTeller(InjectionTeller):
             self._stalled_ns = None
             return False
         self._stalled_ns = self._stalled_ns or now_ns
-        if now_ns - self._stalled_ns >= STALLED_NS:
+        has_no_api = bool(self.sources.inquire().silences.of_api(now_ns))
+        if now_ns - self._stalled_ns >= (CONFIRMS_NS if has_no_api else STALLED_NS):
             self.story.block(
                 StepText(
                     "stalled", BLOCKED,
                     localized(
                         "Nothing reacts to the loss of {name}, because {cause}.",
                         "{cause}. 그래서 {name}의 장애에 아무도 대응하지 않습니다.",
-                        name=self._name, cause=NO_CONTROLLERS,
+                        name=self._name, cause=NO_API if has_no_api else NO_CONTROLLERS,
                     ),
                     tone="bad", about=self._about,
                 )
@@ -242,7 +256,17 @@ class LostNodesTeller(InjectionTeller):
     def _replace(self, there: list[Object]) -> None:
         new = [pod for each in self.workloads for pod in each.active if uid_of(pod) not in self._known]
         is_evicted = any(map(is_deleting, there))
-        if new and not self.story.has("replaced"):
+        ordered = next((pod for pod in there if (controller_of(pod) or {}).get("kind") == "StatefulSet"), None)
+        if not self._has_evicted and not new and self.story.quiet_ns >= CONFIRMS_NS and ordered is None:
+            sentence = localized(
+                "The Pods on {name} have been deleted meanwhile, so nothing there needs replacing.",
+                "그사이 {name}의 Pod가 삭제되어 대체할 것이 없습니다.",
+                name=self._name,
+            )
+            if not self.tell_obstacle():
+                self.story.end(StepText("result", localized("Result", "결과"), sentence, about=self._about))
+            return
+        if new and ordered is None and not self.story.has("replaced"):
             sentence = (
                 localized(
                     "The Pods are marked for deletion, so their controllers create replacements for other workers.",
@@ -250,27 +274,27 @@ class LostNodesTeller(InjectionTeller):
                 )
                 if is_evicted
                 else localized(
-                    "The Pods on {name} have ended, so their controllers create replacements right away.",
-                    "{name}의 Pod가 종료되어 컨트롤러가 바로 대체 Pod를 만듭니다.",
+                    "The Pods on {name} are reported as ended, so their controllers replace them without waiting.",
+                    "{name}의 Pod가 종료되었다고 보고되어, 컨트롤러가 기다리지 않고 대체 Pod를 만듭니다.",
                     name=self._name,
                 )
             )
             self.story.tell(StepText("replaced", localized("Replaced", "대체"), sentence, about=pod_addresses(new)))
-        ordered = next((pod for pod in there if (controller_of(pod) or {}).get("kind") == "StatefulSet"), None)
         if ordered is not None and is_deleting(ordered):
             if self.story.quiet_ns >= 5 * SECOND:
                 self.story.block(
                     StepText(
                         "identity", BLOCKED,
                         localized(
-                            "{pod} might still be running, so its StatefulSet waits until the node is back or deleted.",
+                            "{pod} is Terminating but might still run, so its StatefulSet waits until the node is back "
+                            "or deleted.",
                             "{pod}(이/가) 아직 실행 중일 수도 있어, StatefulSet은 노드가 돌아오거나 삭제될 때까지 "
                             "기다립니다.", pod=called(ordered),
                         ),
                         tone="bad", about=pod_addresses([ordered]),
                     )
                 )
-        elif self.is_over():
+        elif (new or self._has_evicted) and self.is_over():
             self._conclude(is_evicted)
 
     def _conclude(self, is_evicted: bool) -> None:
@@ -303,14 +327,14 @@ class LostNodesTeller(InjectionTeller):
         )
         self.conclude(RECOVERED, both(back, lost or stay), stay if lost else "")
 
-    def _end_by_return(self, keeps_all: bool) -> None:
+    def _end_by_return(self) -> None:
         sentence = (
             localized(
                 "{name} is back after {time}, before any Pod was evicted.",
                 "Pod가 축출되기 전에 {name}(이/가) {time} 만에 돌아왔습니다.",
                 name=self._name, time=self.took,
             )
-            if keeps_all
+            if not self._has_evicted
             else localized(
                 "{name} is back after {time}, too late for the Pods that were evicted.",
                 "{name}(이/가) {time} 만에 돌아왔지만, Pod는 이미 축출된 뒤입니다.",

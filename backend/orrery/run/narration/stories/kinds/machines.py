@@ -1,11 +1,11 @@
-"""Somebody adds or removes a machine, or changes etcd's settings. No request to the API server does that."""
+"""Somebody adds or removes a machine, deletes its Node, or changes etcd's settings."""
 
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import condition_is_true, uid_of
 from orrery.run.events.flow_titles import parse_title
 from orrery.run.narration.stories.commands import PersonCommand
 from orrery.run.narration.stories.openings import CommandTeller
-from orrery.run.narration.stories.reactions import StoryReactions
+from orrery.run.narration.stories.reactions import SETTLES_NS, StoryReactions
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
 from orrery.run.narration.stories.teller import BLOCKED, DONE
@@ -16,10 +16,16 @@ from orrery.run.words.names import cut
 JOINS_NS = 90 * SECOND
 
 
+def _deleted_node(command: PersonCommand) -> str:
+    return next((each.stored.name for each in command.writes if each.kind == "Node" and each.is_deletion), "")
+
+
 class MachineTeller(CommandTeller):
     def __init__(self, sources: StorySources, story: LiveStory, command: PersonCommand) -> None:
-        self._node = command.start.subject.removeprefix("nodes/")
+        self._node = _deleted_node(command) or command.start.subject.removeprefix("nodes/")
         self._verb = parse_title(command.start).what if command.start.subject.startswith("nodes/") else ""
+        if command.start.source != "outside":
+            self._verb = "forget"
         self._about = [f"host:{self._node}"] if self._verb else []
         super().__init__(sources, story, command)
         self._reactions = StoryReactions(self)
@@ -28,7 +34,7 @@ class MachineTeller(CommandTeller):
 
     @classmethod
     def accepts(cls, sources: StorySources, command: PersonCommand) -> bool:
-        return command.start.source == "outside"
+        return command.start.source == "outside" or bool(_deleted_node(command))
 
     def opening(self) -> tuple[str, StepText]:
         node = short(self._node)
@@ -39,6 +45,15 @@ class MachineTeller(CommandTeller):
                 localized(
                     "A new machine, {node}, boots. The cluster does not know about it yet.",
                     "새 머신 {node}(이/가) 부팅합니다. 클러스터는 아직 이 머신을 모릅니다.",
+                    node=node,
+                ),
+            )
+        elif self._verb == "forget":
+            title, sentence = (
+                localized("Remove {node}", "{node} 제거", node=node),
+                localized(
+                    "The API server deletes the Node {node}. That does not switch its machine off.",
+                    "API 서버가 Node {node}(을/를) 삭제합니다. 머신이 꺼지는 것은 아닙니다.",
                     node=node,
                 ),
             )
@@ -65,7 +80,7 @@ class MachineTeller(CommandTeller):
     def advance(self) -> None:
         if self._verb == "create":
             self._join()
-        elif self._verb == "delete":
+        elif self._verb:
             self._leave()
         else:
             self._reactions.tell()
@@ -85,7 +100,7 @@ class MachineTeller(CommandTeller):
                     about=self._about,
                 )
             )
-        elif node is not None and condition_is_true(node, "Ready"):
+        elif node is not None and condition_is_true(node, "Ready") and self.story.quiet_ns >= SETTLES_NS:
             self.conclude(
                 "Ready",
                 localized(
@@ -117,9 +132,9 @@ class MachineTeller(CommandTeller):
                 StepText(
                     "orphans", localized("Node deleted", "노드 삭제"),
                     localized(
-                        "Its Node object is deleted. The Pods stay listed until the garbage collector is sure that it "
+                        "Its Node object is deleted. Its Pods stay until the Pod garbage collector is sure the node "
                         "is gone.",
-                        "Node 오브젝트가 삭제됩니다. 가비지 컬렉터가 노드가 없음을 확인할 때까지 Pod는 목록에 "
+                        "Node 오브젝트가 삭제됩니다. Pod 가비지 컬렉터가 노드 삭제를 확인할 때까지 Pod는 목록에 "
                         "남습니다.",
                     ),
                     tone="wait", about=pod_addresses(left),

@@ -94,13 +94,13 @@ class ReturningNodesTeller(InjectionTeller):
         sentence = (
             localized(
                 "Heartbeats are back before the node controller gives up, so it still lists {name} as Ready.",
-                "노드 컨트롤러가 포기하기 전에 하트비트가 돌아와 {name}(은/는) Ready로 유지됩니다.",
+                "노드 컨트롤러가 장애로 판단하기 전에 하트비트가 돌아와 {name}(은/는) Ready로 유지됩니다.",
                 name=names(self._nodes),
             )
             if self._was_ready
             else localized(
-                "Heartbeats reach the API server again, so it lists {name} as Ready for Pods.",
-                "하트비트가 다시 API 서버에 도착해 {name}(이/가) 다시 Ready가 되고 Pod를 받을 수 있습니다.",
+                "The API server hears from {name} again, and the status that it gets is Ready.",
+                "{name}의 보고가 다시 API 서버에 도착하고, 상태는 Ready입니다.",
                 name=names(self._nodes),
             )
         )

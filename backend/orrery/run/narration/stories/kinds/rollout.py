@@ -98,7 +98,7 @@ class RolloutTeller(CommandTeller):
                     name=name,
                 ),
             )
-        elif self._had_set:
+        elif self._had_set or "undo" in self.command.line.split():
             title, sentence = (
                 localized("Rollback", "롤백"),
                 localized(
@@ -112,7 +112,7 @@ class RolloutTeller(CommandTeller):
                 localized("New image", "새 이미지"),
                 localized(
                     "{name} now asks for the image {image}. Its Pods still have the old one, so they must be replaced.",
-                    "{name}(이/가) 이제 {image} 이미지를 요구합니다. 기존 Pod는 이전 이미지여서 교체해야 합니다.",
+                    "{name}(이/가) 이제 {image} 이미지를 지정합니다. 기존 Pod는 이전 이미지를 쓰므로 교체해야 합니다.",
                     name=name, image=new[0],
                 ),
             )
@@ -136,7 +136,9 @@ class RolloutTeller(CommandTeller):
                 ),
             )
         whole = localized("{title}: {name}", title=title, name=name)
-        return whole, StepText("opening", title, sentence, _UNCHANGEABLE, about=[self.workloads[0].address])
+        return whole, StepText(
+            "opening", title, sentence, "" if self._had_set else _UNCHANGEABLE, about=[self.workloads[0].address]
+        )
 
     def is_about(self, uid: str) -> bool:
         return self.workloads[0].uid == uid
@@ -220,9 +222,9 @@ class RolloutTeller(CommandTeller):
                 StepText(
                     "set", localized("Old ReplicaSet", "이전 ReplicaSet"),
                     localized(
-                        "The earlier ReplicaSet still has all its Pods, so the controller only removes those of the "
-                        "other one.",
-                        "이전 ReplicaSet에 Pod가 그대로 있어, 컨트롤러는 다른 쪽의 Pod만 제거합니다.",
+                        "The earlier ReplicaSet still has all its Pods, so the controller only removes the "
+                        "newer version.",
+                        "이전 ReplicaSet에 Pod가 그대로 있어, 컨트롤러는 새 버전의 Pod만 제거합니다.",
                     ),
                     about=[first.address],
                 )
@@ -262,8 +264,8 @@ class RolloutTeller(CommandTeller):
         return StepText(
             "set", localized("New ReplicaSet", "새 ReplicaSet"),
             localized(
-                "The Deployment controller adds a ReplicaSet for the new version, which starts its first Pod.",
-                "Deployment 컨트롤러가 새 버전의 ReplicaSet을 추가하고, 그 ReplicaSet이 첫 Pod를 시작합니다.",
+                "The Deployment controller adds a ReplicaSet for the new version, which creates its first Pod.",
+                "Deployment 컨트롤러가 새 버전의 ReplicaSet을 추가하고, 그 ReplicaSet이 첫 Pod를 만듭니다.",
             ),
             limits, about=[first.address],
         )
@@ -316,6 +318,12 @@ class RolloutTeller(CommandTeller):
         sentence = localized(
             "The rollout is stuck, because {cause}.", "롤아웃이 멈췄습니다. {cause}.", cause=obstacle.cause
         )
+        if obstacle.key == "fault":  # the other Pods may still be replaced
+            return localized(
+                "The rollout cannot finish yet, because {cause}.",
+                "롤아웃이 아직 끝나지 못합니다. {cause}.",
+                cause=obstacle.cause,
+            )
         serving = sum(map(pod_is_ready, self._split(workload)[1]))
         return both(
             sentence,
@@ -330,13 +338,13 @@ class RolloutTeller(CommandTeller):
 
     def _conclude(self, first: FollowedWorkload) -> None:
         sentence = localized(
-            "The rollout is complete after {time}: {name} has {pods} ready, and none on another version.",
-            "{time} 만에 롤아웃이 끝났습니다. {name}의 {pods}가 준비되었고, 다른 버전은 남지 않았습니다.",
+            "The rollout is complete after {time}: {name} has {pods} ready, all on the wanted version.",
+            "{time} 만에 롤아웃이 끝났습니다. {name}의 {pods}가 원하는 버전으로 준비되었습니다.",
             time=self.took, name=first.name, pods=has_pods(len(first.ready)),
         )
         kept = localized(
-            "The other ReplicaSet stays, with 0 Pods, so that you can roll back.",
-            "롤백할 수 있도록 다른 ReplicaSet은 Pod 0개인 채로 남습니다.",
+            "The other ReplicaSet stays, scaled to 0, so that you can roll back.",
+            "롤백할 수 있도록 다른 ReplicaSet은 레플리카 0으로 남습니다.",
         )
         keeps = len(first.sets) > 1 and dig(first.document, "spec", "revisionHistoryLimit")
         self.conclude(DONE, both(sentence, self.recovery()), kept if keeps else "")

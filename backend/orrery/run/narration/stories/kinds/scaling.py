@@ -33,9 +33,9 @@ class ScalingTeller(CommandTeller):
             self._before = dict.fromkeys(map(uid_of, first.active))
         parts = {"name": first.name, "was": str(replicas_of(write.before)), "now": str(replicas_of(write.after))}
         sentence = localized(
-            "The API server stores the new goal for {name}: {now} instead of {was} Pods. No Pod has changed yet.",
-            "API 서버가 {name}의 새 목표를 저장합니다. Pod {was}개 대신 {now}개이며, 아직 바뀐 Pod는 없습니다.",
-            **parts,
+            "The API server stores the new goal for {name}: {pods} instead of {was}. No Pod has changed yet.",
+            "API 서버가 {name}의 새 목표를 저장합니다. {was}개 대신 {pods}이며, 아직 바뀐 Pod는 없습니다.",
+            pods=has_pods(replicas_of(write.after)), **parts,
         )
         background = localized(
             "You only state how many Pods you want. A controller then makes the cluster match.",
@@ -72,24 +72,24 @@ class ScalingTeller(CommandTeller):
                     "counted", localized("Too few", "부족"),
                     localized(
                         "The {kind} controller wants {wanted} and counts {found}, so it creates {missing} more.",
-                        "{kind} 컨트롤러가 {wanted}를 원하는데 {found}개뿐이어서 {missing}개를 더 만듭니다.",
+                        "{wanted}가 필요한데 현재 {found}개여서 {kind} 컨트롤러가 {missing}개를 더 만듭니다.",
                         kind=_counter(first), wanted=has_pods(first.wanted), found=len(self._before), missing=missing,
                     ),
                     about=[first.address, *pod_addresses(new)],
                 )
             )
         if nodes_of(new):
-            self.story.tell(placed(new))
+            self.story.tell(placed(new, missing))
 
     def _shrink(self, first: FollowedWorkload, surplus: int) -> None:
         sentence = localized(
             "The {kind} controller counts {found} and wants {wanted}, so it deletes {surplus}.",
-            "{kind} 컨트롤러가 {found} 중 {wanted}개만 원하므로 {surplus}개를 삭제합니다.",
+            "{found}가 있는데 목표는 {wanted}개여서 {kind} 컨트롤러가 {surplus}개를 삭제합니다.",
             kind=_counter(first), found=has_pods(len(self._before)), wanted=first.wanted, surplus=surplus,
         )
         background = localized(
             "A deleted Pod stops receiving requests, and gets some time to shut down.",
-            "삭제된 Pod는 더 이상 요청을 받지 않으며, 종료할 시간을 받습니다.",
+            "삭제된 Pod는 더 이상 요청을 받지 않으며, 종료 유예 시간이 주어집니다.",
         )
         about = [first.address, *pod_addresses(first.leaving)]
         self.story.tell(
