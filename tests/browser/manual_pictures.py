@@ -49,7 +49,7 @@ def save_shop(browser: Browser, state: Path) -> None:
         page.get_by_test_id("first-pod").click()
         page.mouse.move(0, 0)
         page.get_by_test_id("etcd-entry").get_by_text("Running").wait_for()
-        page.get_by_test_id("show-again").wait_for()
+        page.get_by_test_id("first-pod").wait_for()
         save(page, "overview")
         page.keyboard.press("v")
         page.get_by_test_id("stage").wait_for()
@@ -112,7 +112,7 @@ def crash_frames(camera: Camera, server: LiveServer) -> Iterator[bytes]:
     server.post("/api/fault", {"fault": "crash-host", "host": camera.run(CART_HOST)})
     for _ in range(LONGEST_S):
         yield from film(1)
-        if "was down" in camera.run(NARRATION):
+        if "came back" in camera.run(NARRATION):
             yield from film(2)
             yield from [camera.frame()] * 4 * FPS
             return

@@ -70,7 +70,7 @@ def test_the_list_of_problems_repairs_a_fault_and_keeps_what_an_edit_has_broken(
         spec: {podSelector: {matchLabels: {app: cart}}, policyTypes: [Ingress]}}""")
     for host in ("worker-1", "worker-2"):  # harmless, wherever the Pods run
         assert stage.server.post("/api/fault", {"fault": "slow-disk", "host": host, "extra_ms": 5})[0] == 200
-    stage.expect(lambda: stage.shown("open-problems") == "3 problems")
+    stage.expect(lambda: stage.shown("outage-notice") == "The shop application is down.")
     stage.part("open-problems").click()
     for left in (1, 0):
         stage.part("problem-repair").first.click()
@@ -101,7 +101,7 @@ def test_an_outage_tells_its_story_when_it_is_over(stage):
     stage.part("open-problems").wait_for()
     stage.expect(lambda: not is_up(stage))
     stage.advance_until("it is over", lambda: is_up(stage), 10)
-    stage.expect(lambda: "was down for 6 minutes" in stage.shown("narration"))
+    stage.expect(lambda: "came back after 5 min" in stage.shown("narration"))
     stage.part("lanes-toggle").click()
     stage.part("lane-shop/frontend").locator("[data-state=failing]").first.click()
     stage.expect(lambda: stage.shown("downtime-length").split()[:2] in (["5", "min"], ["6", "min"]))
@@ -118,7 +118,7 @@ def test_a_second_try_with_two_replicas_stands_below_the_first(stage):
     add_shop(stage)
     stage.part("first-crash").click()
     stage.part("try-again").click()
-    stage.wait("the crash is repeated", lambda: "No Service" in stage.shown("narration"))
+    stage.wait("the crash is repeated", lambda: "No Service" in stage.shown("timeline-step"))
     stage.expect(lambda: last_state_in(stage, "earlier-shop/cart") == ["down"])
     stage.expect(lambda: last_state_in(stage, "shop/cart") == ["partly"])
 

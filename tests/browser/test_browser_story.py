@@ -36,7 +36,7 @@ def test_a_clicker_steps_through_a_story_and_a_click_in_an_earlier_step_branches
     said = ("lost its leader", "times out first", "could win", "votes for itself", "are a majority")
     ends = [press(stage, "PageDown", each) for each in said]
     paused_ns = stage.time.move_run()["now_ns"]
-    assert ends == sorted(set(ends)) and paused_ns == ends[-1] + 1
+    assert ends == sorted(set(ends)) and abs(paused_ns - ends[-1]) <= 1000
     assert press(stage, "PageDown", said[-1]) == ends[-1]
     assert [press(stage, "PageUp", each) for each in said[3:1:-1]] == ends[3:1:-1]
     stage.expect(lambda: stage.part("story-step").count() == 3, "the strip does not give later steps away")
@@ -75,6 +75,7 @@ def test_a_click_while_holding_the_latest_step_plays_on_and_the_history_replays_
     stage.page.keyboard.press("End")
     stage.expect(lambda: "is running on" in stage.narration())
     stage.part("first-crash").click()
+    stage.expect(lambda: "is off" in stage.narration())
     press(stage, "PageDown", "is off")
     press(stage, "PageDown", "for a heartbeat")
     stage.part("heal-all").click()

@@ -124,6 +124,13 @@ class LostNodesTeller(InjectionTeller):
         about = [*self._about, *pod_addresses(self._pods.values())]
         if outage is not None:
             return StepText("outage", title, harm_sentence(outage), sentence, "bad", about)
+        if self.harm() is not None and all(each.state == "partly" for each in self.sources.availability.lasting()):
+            sentence = both(
+                sentence,
+                localized(
+                    "No Service is down, thanks to other replicas.", "다른 레플리카 덕분에 중단된 Service는 없습니다."
+                ),
+            )
         return StepText("opening", title, sentence, tone="bad", about=about)
 
     def _wait(self, staying: list[Object], is_silent: bool) -> None:
