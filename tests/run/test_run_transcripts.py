@@ -188,7 +188,7 @@ def test_a_worker_crashes_and_returns():
     cluster.assert_told("""
         Power on | worker-N has power again and boots. No container has survived.
         Ready | The API server hears from worker-N again, and the status that it gets is Ready.
-        Clean-up | The kubelet learns that 2 Pods of its own had been evicted meanwhile, so it removes them.
+        Clean-up | The kubelet finds 2 Pods marked for deletion in the meantime, and finishes the removal.
         Recovered | worker-N is back, but no running Pod moves there: the scheduler only places new Pods.
         done
     """)

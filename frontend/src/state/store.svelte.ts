@@ -431,8 +431,11 @@ export class Store {
     if (endNs !== this.endTablesNs) [this.endTablesNs, this.endTables] = [endNs, endNs === null ? [] : [tablesAt(live, endNs)]];
   }
 
+  /** Outside of lessons and stories, only the moments of an earlier release are played, which have sentences. */
   private playedMoments(): readonly MomentRecord[] {
-    return this.story ? momentsOf(this.story.whole, this.timeline.moments) : this.timeline.moments;
+    const { moments } = this.timeline;
+    if (this.story) return momentsOf(this.story.whole, moments);
+    return this.prepared || moments.some(({ sentence }) => sentence) ? moments : [];
   }
 
   private standAt({ ns, paused }: ReturnType<PreparedClock>): void {
@@ -535,7 +538,7 @@ export class Store {
     if (wallMs > 0 && this.recording.find(ns)?.timeline !== timeline) return ns; // its chapter is not on the screen yet
     const tells = wallMs > 0 && (player.goal !== null || (this.isCinematic && this.tellsStories));
     const story = tells ? this.storyOnScreen(ns) : undefined;
-    const moments = this.animates && wallMs > 0 && !story ? timeline.moments.filter(({ pod, flow, from_ns }) => pod || flow === timeline.focusAt(from_ns)) : [];
+    const moments = this.animates && wallMs > 0 && !story ? this.playedMoments().filter(({ pod, flow, from_ns }) => pod || flow === timeline.focusAt(from_ns)) : [];
     const next = story
       ? player.walk(story, ns, wallMs * (this.isCinematic ? this.pace.factor : 1), this.screen())
       : walkMoments(moments, ns, wallMs, (at, ms) => this.walkRecording(at, ms));

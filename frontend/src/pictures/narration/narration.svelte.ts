@@ -58,7 +58,7 @@ class Narrator {
   private atRest(): Sentence {
     const [worst] = this.open;
     if (worst) return said((worst.isStall && worst.text) || worst.title, 'bad');
-    return said(calmSentence(table, store.pace.paused, store.second * 1e9), 'plain');
+    return said(calmSentence(table, store.pace.paused && store.direction === 0, store.second * 1e9), 'plain');
   }
 }
 

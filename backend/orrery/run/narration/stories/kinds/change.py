@@ -103,8 +103,8 @@ class ChangeTeller(CommandTeller):
             return localized("The Pods that it affected are gone too.", "영향을 받은 Pod도 사라졌습니다.")
         if self.workloads:
             return localized(
-                "All Pods of {names} are ready again.",
-                "{names}의 Pod가 다시 모두 준비되었습니다.",
+                "All Pods of {names} are ready.",
+                "{names}의 Pod가 모두 준비되었습니다.",
                 names=names(each.name for each in self.workloads if not each.is_gone),
             )
         if self.story.has("bind"):

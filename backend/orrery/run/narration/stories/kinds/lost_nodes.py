@@ -176,7 +176,10 @@ class LostNodesTeller(InjectionTeller):
             return False
         self._stalled_ns = self._stalled_ns or now_ns
         has_no_api = bool(self.sources.inquire().silences.of_api(now_ns))
-        if now_ns - self._stalled_ns >= (CONFIRMS_NS if has_no_api else STALLED_NS):
+        if (
+            now_ns - self._stalled_ns >= (CONFIRMS_NS if has_no_api else STALLED_NS)
+            and self.story.latest_key != "stalled"
+        ):
             self.story.block(
                 StepText(
                     "stalled", BLOCKED,
@@ -286,6 +289,13 @@ class LostNodesTeller(InjectionTeller):
                     name=self._name,
                 )
             )
+            if not self._has_evicted:
+                sentence = localized(
+                    "Another change has deleted the Pods on {name}, so their replacements need not wait for an "
+                    "eviction.",
+                    "다른 변경으로 {name}의 Pod가 삭제되어, 축출을 기다리지 않고 대체 Pod가 만들어집니다.",
+                    name=self._name,
+                )
             self.story.tell(StepText("replaced", localized("Replaced", "대체"), sentence, about=pod_addresses(new)))
         if ordered is not None and is_deleting(ordered):
             if self.story.quiet_ns >= 5 * SECOND:

@@ -3,7 +3,7 @@
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import condition_is_true, uid_of
 from orrery.run.events.flow_titles import parse_title
-from orrery.run.narration.stories.commands import PersonCommand
+from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
 from orrery.run.narration.stories.openings import CommandTeller
 from orrery.run.narration.stories.reactions import SETTLES_NS, StoryReactions
 from orrery.run.narration.stories.sources import StorySources
@@ -35,6 +35,9 @@ class MachineTeller(CommandTeller):
     @classmethod
     def accepts(cls, sources: StorySources, command: PersonCommand) -> bool:
         return command.start.source == "outside" or bool(_deleted_node(command))
+
+    def take(self, write: PersonWrite) -> None:
+        """The workloads are known from the node."""
 
     def opening(self) -> tuple[str, StepText]:
         node = short(self._node)

@@ -55,8 +55,8 @@ class ReturningNodesTeller(InjectionTeller):
                 StepText(
                     "clean-up", localized("Clean-up", "정리"),
                     localized(
-                        "The kubelet learns that {pods} of its own had been evicted meanwhile, so it removes them.",
-                        "kubelet이 그사이 {pods}가 축출된 것을 알게 되어 이를 정리합니다.",
+                        "The kubelet finds {pods} marked for deletion in the meantime, and finishes the removal.",
+                        "kubelet이 그사이 삭제 대상이 된 {pods}를 발견하고 정리합니다.",
                         pods=has_pods(self._evicted),
                     ),
                     about=pod_addresses(leaving),
