@@ -78,7 +78,7 @@ def test_a_pod_does_not_fit_until_there_is_room():
     assert cluster.transcript().endswith("because no worker has the requested 3 CPU left.\nblocked")
     cluster.click("add-worker", "cluster", 0)
     cluster.assert_told("""
-        Machine | A new machine, worker-N, boots. The cluster does not know about it yet.
+        Machines | A new machine, worker-N, boots. The cluster does not know about it yet.
         Registered | Its kubelet registers with the API server, which stores a Node object for it.
         Room made | Now there is room, so the scheduler assigns big-xxxxx to worker-N.
         Ready | worker-N is Ready and can take Pods. Running Pods do not move there: the scheduler only places new ones.

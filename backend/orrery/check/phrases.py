@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.run.trials.failures import FailureKind, TrialFailure
+from orrery.run.words.durations import MINUTES, SECONDS
 
 NAMED = 5  # of a long list
 KIND_TITLES: dict[FailureKind, str] = {
@@ -33,8 +34,8 @@ def short_name(key: str) -> str:
 def duration_text(span_ns: int) -> str:
     """Rounds a duration to seconds or minutes."""
     if span_ns >= 100 * SECOND:
-        return localized("{count} min", "{count}분", count=round(span_ns / MINUTE))
-    return localized("{count} s", "{count}초", count=max(1, round(span_ns / SECOND)))
+        return MINUTES.filled({"count": round(span_ns / MINUTE)})
+    return SECONDS.filled({"count": max(1, round(span_ns / SECOND))})
 
 
 def failure_text(failure: TrialFailure) -> str:

@@ -62,6 +62,11 @@ def said_of(actor: str, text: str, end: str = "") -> str:
     return localized("{actor} {text}{end}", "{actor}: {text}{end}", actor=actor, text=text, end=end)
 
 
+def did(actor: str, text: str) -> str:
+    """Returns a clause in which an actor has done something."""
+    return localized("{actor} {text}", "{actor}(이/가) {text}", actor=actor, text=text)
+
+
 def with_article(actor: str) -> str:
     """Returns "the scheduler" for the actor "Scheduler". Kinds and abbreviations keep their capitals."""
     first, *rest = actor.removeprefix("The ").split()

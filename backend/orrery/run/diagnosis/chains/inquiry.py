@@ -28,7 +28,7 @@ from orrery.run.facts.objects.custom_kinds import CustomKindsByPrefix
 from orrery.run.facts.objects.reports import R, Report, Reports
 from orrery.run.facts.timeline.recent_events import RecentEvents
 
-_NONE_WORKS = {
+NONE_WORKS = {
     CONTROLLERS: localized("no controller manager is working", "동작하는 컨트롤러 매니저가 없습니다"),
     SCHEDULER: localized("no scheduler is working", "동작하는 스케줄러가 없습니다"),
 }
@@ -83,7 +83,7 @@ class WhyInquiry:
         if self.silences.works(component, self.at_ns):
             return []
         if causes := self.silences.of_all(component, self.at_ns):
-            return [caused(_NONE_WORKS[component], causes)]
+            return [caused(NONE_WORKS[component], causes)]
         lease = {"kind": LEASES.kind, "metadata": {"namespace": "kube-system", "name": component}}
         if (expiring := self.report(lease, LeaseExpiring)) is not None:
             return [reported(expiring)]

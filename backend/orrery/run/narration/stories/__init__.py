@@ -13,6 +13,7 @@
     placement   the steps of a scheduling decision
     preemption  the steps of a Pod that evicts others
     sources     the projections that tellers read
+    phrases     titles and sentences that several kinds use
     wording     lengths, names and durations in sentences
 
 A teller looks at the present and names the step that describes it. So a sentence uses only what is known at its

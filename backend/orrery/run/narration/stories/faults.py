@@ -45,7 +45,7 @@ def condition_of(sources: StorySources) -> ClusterCondition:
     )
 
 
-class InjectedFault:
+class ObservedFault:
     """It is made just before the fault takes effect. The kind of its story follows from what has changed since, so a
     partition that cuts off etcd's leader is an election, like a crash of that leader."""
 

@@ -18,7 +18,7 @@ from orrery.run.facts.handlers import Handlers
 from orrery.run.facts.objects.stored import Stored
 from orrery.run.narration.stories import kinds
 from orrery.run.narration.stories.commands import MOST_WRITES, PersonCommand, PersonCommands, PersonWrite
-from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
 from orrery.run.narration.stories.teller import Storyteller
@@ -61,7 +61,7 @@ class Stories:
         self._commands = PersonCommands()
         self._kept: dict[str, LiveStory] = {}
         self._tellings: list[_Telling] = []
-        self._fault: InjectedFault | None = None  # its story begins once its effects are in place
+        self._fault: ObservedFault | None = None  # its story begins once its effects are in place
         self._unanswered: list[PersonCommand] = []
         self._due_ns = self._rested_ns = self.changes = 0
         self._shape: tuple[object, ...] = ()  # of the story that has changed last
@@ -104,7 +104,7 @@ class Stories:
             return
         self._begin_fault()
         if event.kind == "fault":
-            self._fault = InjectedFault(self._sources, event)
+            self._fault = ObservedFault(self._sources, event)
         elif event.kind == "request" and (command := self._commands.started(event)) is not None:
             self._unanswered = [*self._unanswered[-MOST_FOLLOWED:], command]
             self._due_ns = min(self._due_ns, event.time_ns + LOOK_NS)
@@ -115,7 +115,7 @@ class Stories:
             is_told = any(event.flow in each.teller.story.flows for each in self._tellings)
             if event.kind == "election" and not is_told and (self.latest is None or self.latest.state != "running"):
                 self._begin(
-                    kinds.of_election(self._sources, self._new_story(event), InjectedFault(self._sources, event)), None
+                    kinds.of_election(self._sources, self._new_story(event), ObservedFault(self._sources, event)), None
                 )
 
     def _begin_fault(self) -> None:

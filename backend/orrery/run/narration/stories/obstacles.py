@@ -17,7 +17,7 @@ from orrery.kernel import LocalizedText, localized
 from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.objects import Object, dig, find_condition, is_deleting, node_name_of, pod_is_terminal, uid_of
 from orrery.run.diagnosis.chains.following import chain_of, in_sentences
-from orrery.run.diagnosis.chains.inquiry import WhyInquiry
+from orrery.run.diagnosis.chains.inquiry import NONE_WORKS, WhyInquiry
 from orrery.run.diagnosis.chains.link import ChainLink
 from orrery.run.diagnosis.faults.control_plane import CONTROLLERS, SCHEDULER
 from orrery.run.facts.workloads.status import PULL_FAILURES, statuses
@@ -29,8 +29,7 @@ OWN, RETRY = "own", "retry"  # their causes are whole statements about the workl
 STALLS = ("api", SCHEDULER, CONTROLLERS)  # and those of the control plane
 LONGEST_CAUSE = 105
 NO_API = localized("the API server is not answering", "API 서버가 응답하지 않습니다")
-NO_CONTROLLERS = localized("no controller manager is working", "동작하는 컨트롤러 매니저가 없습니다")
-_NO_SCHEDULER = localized("no scheduler is working", "동작하는 스케줄러가 없습니다")
+NO_CONTROLLERS = NONE_WORKS[CONTROLLERS]
 
 
 class StoryObstacle(NamedTuple):
@@ -68,7 +67,7 @@ def _of_control_plane(inquiry: WhyInquiry, document: Object, pod: Object | None)
     if inquiry.silences.of_api(inquiry.at_ns):
         return "api", NO_API
     if pod is not None and not node_name_of(pod) and not inquiry.silences.works(SCHEDULER, inquiry.at_ns):
-        return SCHEDULER, _NO_SCHEDULER
+        return SCHEDULER, NONE_WORKS[SCHEDULER]
     if document["kind"] != "Pod" and not inquiry.silences.works(CONTROLLERS, inquiry.at_ns):
         return CONTROLLERS, NO_CONTROLLERS
     return None

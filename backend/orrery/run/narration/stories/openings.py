@@ -7,11 +7,12 @@ from orrery.kernel import localized
 from orrery.run.diagnosis.causes.sentences import MOST_NAMES
 from orrery.run.diagnosis.chains.following import chain_of
 from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
-from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.obstacles import answer_of
+from orrery.run.narration.stories.phrases import DONE
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import DONE, OUTAGE, Storyteller
+from orrery.run.narration.stories.teller import OUTAGE, Storyteller
 from orrery.run.narration.stories.wording import both, called, names, short
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
 
@@ -87,7 +88,7 @@ class CommandTeller(Storyteller):
 
 
 class InjectionTeller(Storyteller):
-    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+    def __init__(self, sources: StorySources, story: LiveStory, fault: ObservedFault) -> None:
         super().__init__(sources, story)
         self.fault, story.title = fault, fault.title
         self.news = "" if story.steps else fault.sentence  # what the first step has to say about the fault itself
@@ -97,7 +98,7 @@ class InjectionTeller(Storyteller):
         return self.story.has("opening", OUTAGE)
 
     @classmethod
-    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+    def accepts(cls, sources: StorySources, fault: ObservedFault) -> bool:
         return True
 
 

@@ -1,5 +1,6 @@
 """The steps of a preemption. Any story can have them, because any new Pod may need room."""
 
+from orrery.controllers.common.reports import has_pods
 from orrery.kernel import localized
 from orrery.run.narration.stories.story import StepText
 from orrery.run.narration.stories.wording import fitting, names, short
@@ -14,9 +15,7 @@ def preempting(event: SchedulingDecision, preemption: Preemption) -> StepText:
         "{pod} has a higher priority, so the scheduler evicts {victims} from {node} to make room.",
         "{pod}의 우선순위가 더 높아, 스케줄러가 {node}에서 {victims}(을/를) 축출해 자리를 만듭니다.",
     )
-    choices = (
-        names(pod_name(each.pod) for each in victims), localized("{count} Pods", "Pod {count}개", count=len(victims)),
-    )
+    choices = (names(pod_name(each.pod) for each in victims), has_pods(len(victims)))
     background = localized(
         "Its priority is {own}, against at most {theirs}. It waits until the evicted Pods have shut down.",
         "이 Pod의 우선순위는 {own}, 축출되는 Pod는 최대 {theirs}입니다. 축출된 Pod가 종료될 때까지 기다립니다.",

@@ -3,6 +3,7 @@
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import PODS
+from orrery.run.diagnosis.causes.sentences import with_causes
 from orrery.run.facts.causal.log import ORIGINS, CausalFact
 from orrery.run.narration.stories.story import StepText
 from orrery.run.narration.stories.teller import Storyteller
@@ -49,8 +50,8 @@ class StoryReactions:
 
     def _tell(self, fact: CausalFact) -> None:
         actor = fact.actor if " on " in fact.actor else names.with_article(fact.actor)
-        said = localized("{actor} {text}", "{actor}(이/가) {text}", actor=actor, text=fact.text)
-        sentence = localized("{statement}.", statement=said) if actor is fact.actor else as_sentence(said)
+        said = names.did(actor, fact.text)
+        sentence = with_causes(said, ()) if actor is fact.actor else as_sentence(said)
         if fits(sentence):
             self._actors[fact.actor] = None
             title = fact.actor if len(fact.actor) <= LONGEST_TITLE else localized("Reaction", "반응")

@@ -31,7 +31,7 @@ class StepText:
 
 
 @dataclass(slots=True)
-class PlacedStep:
+class TimedStep:
     text: StepText
     time_ns: int
     from_ns: int
@@ -47,7 +47,7 @@ class LiveStory:
         self.flows = [flow]
         self.title = ""
         self.state: StoryState = "running"
-        self.steps: list[PlacedStep] = []
+        self.steps: list[TimedStep] = []
         self.explains: tuple[str, ...] = ()
         self.has_changed = False
 
@@ -128,7 +128,7 @@ class LiveStory:
         now_ns = self._sources.now_ns
         free_ns = self.steps[-1].to_ns or 0 if self.steps else self.began_ns
         from_ns, to_ns = self._span(max(free_ns, now_ns - LEADS_NS), until_ns)
-        self.steps.append(PlacedStep(text, now_ns, from_ns if self.steps else self.began_ns, to_ns))
+        self.steps.append(TimedStep(text, now_ns, from_ns if self.steps else self.began_ns, to_ns))
         self.has_changed = True
 
     def _span(self, free_ns: int, until_ns: int) -> tuple[int, int]:
@@ -147,7 +147,7 @@ class LiveStory:
         return own[0].from_ns, max(own[-1].to_ns, now_ns + 2)
 
 
-def _view(step: PlacedStep) -> StepView:
+def _view(step: TimedStep) -> StepView:
     text = step.text
     return StepView(
         title=localize(text.title), sentence=localize(text.sentence, LONGEST_SENTENCE),

@@ -7,6 +7,7 @@ from orrery.run.diagnosis.causes.sentences import with_causes
 from orrery.run.diagnosis.services.downtime import Downtime
 from orrery.run.narration.stories.commands import PersonCommand
 from orrery.run.narration.stories.obstacles import CRASHES, OTHER, OWN, RETRY, STALLS, StoryObstacle, obstacle_of
+from orrery.run.narration.stories.phrases import BLOCKED, DELETED, WAITING
 from orrery.run.narration.stories.placement import PlacementSteps
 from orrery.run.narration.stories.preemption import room_made
 from orrery.run.narration.stories.sources import StorySources
@@ -25,11 +26,6 @@ PATIENCE_NS = 420 * SECOND  # and after so long it no longer expects an end
 RECOVERS_NS = 5 * SECOND
 MOST_DOWNTIMES = 100
 OUTAGE = "outage"
-BLOCKED = localized("Blocked", "막힘")
-WAITING = localized("Waiting", "대기")
-RECOVERED = localized("Recovered", "복구")
-DONE = localized("Done", "완료")
-STORED = localized("Stored", "저장")
 _OUTAGE = localized("Outage", "서비스 중단")
 
 
@@ -261,7 +257,7 @@ class Storyteller:
             "그사이 {name}(이/가) 삭제되었습니다.",
             name=self.workloads[0].name,
         )
-        self.story.end(StepText("result", localized("Deleted", "삭제됨"), sentence))
+        self.story.end(StepText("result", DELETED, sentence))
         return True
 
     def is_about(self, uid: str) -> bool:

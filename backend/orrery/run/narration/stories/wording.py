@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from orrery.kernel import SECOND, LocalizedText, in_korean, localized
 from orrery.machinery.objects import Object, name_of, uid_of
 from orrery.run.diagnosis.causes.sentences import listed
+from orrery.run.words.durations import MINUTES, SECONDS
 from orrery.run.words.names import cut, pod_name
 
 # In characters. A sentence with short names has about 110.
@@ -59,7 +60,7 @@ def pod_addresses(pods: Iterable[Object]) -> list[str]:
 def duration(span_ns: int) -> str:
     minutes, seconds = divmod(max(1, span_ns // SECOND), 60)
     if not minutes:
-        return localized("{count} s", "{count}초", count=seconds)
+        return SECONDS.filled({"count": seconds})
     if not seconds:
-        return localized("{count} min", "{count}분", count=minutes)
+        return MINUTES.filled({"count": minutes})
     return localized("{minutes} min {seconds} s", "{minutes}분 {seconds}초", minutes=minutes, seconds=seconds)

@@ -161,7 +161,7 @@ def _did(fact: CausalFact) -> str:
     """Returns a fact as a clause."""
     if fact.actor == names.YOU:
         return localized("you {text}", "사용자가 {text}", text=fact.text)
-    return localized("{actor} {text}", "{actor}(이/가) {text}", actor=names.with_article(fact.actor), text=fact.text)
+    return names.did(names.with_article(fact.actor), fact.text)
 
 
 def _unknown_end() -> ChainLink:

@@ -2,7 +2,7 @@
 
 from orrery.kernel import localized
 from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
-from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.kinds.autoscaling import AutoscalingTeller
 from orrery.run.narration.stories.kinds.change import ChangeTeller
 from orrery.run.narration.stories.kinds.containers import ContainerTeller
@@ -42,7 +42,7 @@ def of_command(sources: StorySources, command: PersonCommand) -> type[CommandTel
     return next(kind for kind in _OF_COMMANDS if kind.accepts(sources, command))
 
 
-def of_fault(sources: StorySources, story: LiveStory, fault: InjectedFault) -> Storyteller:
+def of_fault(sources: StorySources, story: LiveStory, fault: ObservedFault) -> Storyteller:
     fault.look()
     return next(kind for kind in _OF_FAULTS if kind.accepts(sources, fault))(sources, story, fault)
 
@@ -55,7 +55,7 @@ def successor_of(teller: Storyteller) -> Storyteller:
     return teller if isinstance(found, FaultTeller) else found
 
 
-def of_election(sources: StorySources, story: LiveStory, fault: InjectedFault) -> Storyteller:
+def of_election(sources: StorySources, story: LiveStory, fault: ObservedFault) -> Storyteller:
     """Returns the teller of an election that no story has foreseen."""
     return ElectionTeller(sources, story, fault)
 

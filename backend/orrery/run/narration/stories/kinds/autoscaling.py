@@ -10,9 +10,9 @@ from orrery.run.facts.objects.stored import Stored
 from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.kinds.scaling import replicas_of
 from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.phrases import BLOCKED, OF_WORKLOAD, WAITING
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import StepText
-from orrery.run.narration.stories.teller import BLOCKED, WAITING
 from orrery.run.narration.stories.wording import as_sentence, both, duration, fitting, short
 from orrery.run.narration.stories.workload import FollowedWorkload, has_service
 from orrery.run.words.reasons import clause
@@ -106,7 +106,7 @@ class AutoscalingTeller(CommandTeller):
                 "요청을 보내는 {client} Pod가 {was}개에서 {now}개가 됩니다.",
                 client=short(write.stored.name), was=was, now=now,
             )
-        return localized("{title}: {name}", title=title, name=name), StepText("opening", title, sentence, about=about)
+        return OF_WORKLOAD.filled({"title": title, "name": name}), StepText("opening", title, sentence, about=about)
 
     def is_about(self, uid: str) -> bool:
         return uid in (uid_of(self._autoscaler.document), uid_of(self.writes[0].stored.document))

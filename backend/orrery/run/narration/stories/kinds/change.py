@@ -9,10 +9,10 @@ from orrery.run.diagnosis.remarks import with_remark
 from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
 from orrery.run.narration.stories.obstacles import answer_of
 from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.phrases import BLOCKED, CREATE, DELETE, DONE, IN_EFFECT, IS_GONE, STORED
 from orrery.run.narration.stories.reactions import SETTLES_NS, StoryReactions
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, DONE, STORED
 from orrery.run.narration.stories.wording import as_sentence, both, fitting, names, short
 from orrery.run.words.names import cut
 
@@ -49,7 +49,7 @@ class ChangeTeller(CommandTeller):
         sentence: str
         if write.before is None:
             title, sentence = (
-                localized("Create {subject}", "{subject} 생성", subject=subject),
+                CREATE.filled({"subject": subject}),
                 localized(
                     "The API server checks the request and stores {subject} in etcd.",
                     "API 서버가 요청을 검사해 {subject}(을/를) etcd에 저장합니다.",
@@ -57,7 +57,7 @@ class ChangeTeller(CommandTeller):
                 ),
             )
         elif write.is_deletion:
-            title = localized("Delete {subject}", "{subject} 삭제", subject=subject)
+            title = DELETE.filled({"subject": subject})
             sentence = (
                 localized(
                     "The API server removes {subject} from etcd.",
@@ -92,7 +92,7 @@ class ChangeTeller(CommandTeller):
         write = self.writes[0]
         now = self.sources.objects.get(write.stored.resource, write.stored.namespace, write.stored.name)
         if now is None:
-            gone = localized("{subject} is gone.", "{subject}(이/가) 사라졌습니다.", subject=self.subject())
+            gone = IS_GONE.filled({"subject": self.subject()})
             if self.has_recovered():
                 self.conclude(DONE, both(gone, self.recovery() or self._effect()))
         elif self.has_recovered():
@@ -119,7 +119,7 @@ class ChangeTeller(CommandTeller):
         state = fitting(*(as_sentence(each.text) for each in known[:1] if is_news or is_deleting(document)), "")
         background = answer_of(chain) if known else ""
         if not is_deleting(document):
-            done = state or _meaning(self.writes[0]) or localized("The change is in effect.", "변경이 적용되었습니다.")
+            done = state or _meaning(self.writes[0]) or IN_EFFECT
             self.conclude(DONE, both(done, self.recovery() or self._effect()), background if state else "", about)
         elif chain[-1].outlook == "blocked" or self.story.quiet_ns > CLEANS_UP_NS:
             self.story.block(
@@ -148,13 +148,13 @@ def _of_node(write: PersonWrite) -> str:
         return (
             localized(
                 "{node} is cordoned, so the scheduler gives it no new Pods. Its running Pods stay.",
-                "{node}(이/가) 코든되어 스케줄러가 새 Pod를 주지 않습니다. 실행 중인 Pod는 남습니다.",
+                "{node}(이/가) cordon되어 스케줄러가 새 Pod를 주지 않습니다. 실행 중인 Pod는 남습니다.",
                 node=node,
             )
             if now
             else localized(
                 "{node} is uncordoned, so it can get new Pods again. Running Pods do not move there.",
-                "{node}(이/가) 언코든되어 다시 새 Pod를 받을 수 있습니다. 실행 중인 Pod가 옮겨 오지는 않습니다.",
+                "{node}(이/가) uncordon되어 다시 새 Pod를 받을 수 있습니다. 실행 중인 Pod가 옮겨 오지는 않습니다.",
                 node=node,
             )
         )

@@ -5,12 +5,14 @@ from orrery.machinery.objects import Object, dig, pod_is_active, pod_is_ready, u
 from orrery.machinery.resources import PODS
 from orrery.node.events import ContainerChanged, ProbeResult
 from orrery.node.kubelet.reasons import RestartBackOff
+from orrery.run.diagnosis.causes.sentences import with_causes
 from orrery.run.facts.workloads.status import container_of
-from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.phrases import BLOCKED, EVICTED, NOT_REPLACED, RECOVERED
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, FOLLOWS_NS, RECOVERED
+from orrery.run.narration.stories.teller import FOLLOWS_NS
 from orrery.run.narration.stories.wording import both, called, duration, short
 from orrery.run.narration.stories.workload import workloads_of
 from orrery.run.words import settings
@@ -21,13 +23,13 @@ _TITLES = {HANG: localized("Hung", "응답 없음"), LEAK: localized("Leaking", 
 _BACK_OFF = localized("Back-off", "백오프")
 
 
-def _pod_of(sources: StorySources, fault: InjectedFault) -> Object | None:
+def _pod_of(sources: StorySources, fault: ObservedFault) -> Object | None:
     stored = sources.objects.get(PODS, *fault.subject.split("/")[:2])
     return stored.document if stored is not None else None
 
 
 class ContainerTeller(InjectionTeller):
-    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+    def __init__(self, sources: StorySources, story: LiveStory, fault: ObservedFault) -> None:
         super().__init__(sources, story, fault)
         pod = _pod_of(sources, fault) or {}
         self._uid, self._name, self._container = uid_of(pod), called(pod), fault.subject.split("/")[2]
@@ -38,7 +40,7 @@ class ContainerTeller(InjectionTeller):
         self._owners = workloads_of(sources.objects, [pod])
 
     @classmethod
-    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+    def accepts(cls, sources: StorySources, fault: ObservedFault) -> bool:
         return fault.hits_container and not fault.is_repair and _pod_of(sources, fault) is not None
 
     def _tell(self, key: str, title: str, sentence: str, background: str = "") -> None:
@@ -142,7 +144,7 @@ class ContainerTeller(InjectionTeller):
             if self.fault.name == HANG
             else ""
         )
-        harm = localized("{statement}.", statement=outage.title) if outage is not None else ""
+        harm = with_causes(outage.title, ()) if outage is not None else ""
         title = _TITLES.get(self.fault.name, localized("Crashed", "비정상 종료"))
         sentence = both(both(self.fault.sentence, harm), means)
         self.story.tell(StepText("outage" if harm else "opening", title, sentence, tone="bad", about=self._about))
@@ -241,7 +243,7 @@ class ContainerTeller(InjectionTeller):
     def _after_its_end(self, pod: Object | None) -> None:
         if dig(pod, "status", "reason") == "Evicted":
             self._tell(
-                "evicted", localized("Evicted", "축출"),
+                "evicted", EVICTED,
                 localized(
                     "The node runs short of memory, so its kubelet evicts {pod} to protect the others.",
                     "노드의 메모리가 부족해져, kubelet이 다른 Pod를 보호하려고 {pod}(을/를) 축출합니다.",
@@ -254,7 +256,7 @@ class ContainerTeller(InjectionTeller):
         if not any(not each.is_gone for each in self.workloads):
             self.story.end(
                 StepText(
-                    "result", localized("Not replaced", "대체 없음"),
+                    "result", NOT_REPLACED,
                     localized(
                         "{pod} has ended for good, and no controller replaces it.",
                         "{pod}(이/가) 완전히 종료되었고, 이를 대체할 컨트롤러는 없습니다.",

@@ -6,9 +6,9 @@ from orrery.machinery.objects import Object, dig, node_name_of, uid_of
 from orrery.node.events import ContainerChanged, SandboxChanged
 from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.phrases import CREATE, DONE, STORED
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import StepText
-from orrery.run.narration.stories.teller import DONE, STORED
 from orrery.run.narration.stories.wording import names, pod_addresses, short
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
 
@@ -73,7 +73,7 @@ class CreationTeller(CommandTeller):
                 "The API server checks the request and stores the Pod in etcd. It has no node yet.",
                 "API 서버가 요청을 검사해 Pod를 etcd에 저장합니다. 아직 노드는 배정되지 않았습니다.",
             )
-        title = localized("Create {subject}", "{subject} 생성", subject=self.subject())
+        title = CREATE.filled({"subject": self.subject()})
         return title, StepText("opening", STORED, sentence, _ON_ETCD, about=[each.address for each in self.workloads])
 
     def is_about(self, uid: str) -> bool:

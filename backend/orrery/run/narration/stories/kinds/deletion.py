@@ -9,9 +9,10 @@ from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.kinds.creation import placed
 from orrery.run.narration.stories.obstacles import NO_CONTROLLERS, obstacle_of
 from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.phrases import BLOCKED, DELETE, DELETED, IS_GONE, REPLACED, WAITING
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import StepText
-from orrery.run.narration.stories.teller import BLOCKED, CONFIRMS_NS, WAITING
+from orrery.run.narration.stories.teller import CONFIRMS_NS
 from orrery.run.narration.stories.wording import as_sentence, both, called, fitting, names, pod_addresses
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of, workloads_of
 
@@ -70,8 +71,8 @@ class DeletionTeller(CommandTeller):
                 seconds=dig(write.after, "metadata", "deletionGracePeriodSeconds"),
             )
         about = [*(f"pod:{uid}" for uid in self._doomed), *(each.address for each in self.workloads)]
-        title = localized("Delete {subject}", "{subject} 삭제", subject=subject)
-        return title, StepText("opening", localized("Deleted", "삭제됨"), sentence, background, about=about)
+        title = DELETE.filled({"subject": subject})
+        return title, StepText("opening", DELETED, sentence, background, about=about)
 
     def advance(self) -> None:
         left: list[Object] = [
@@ -94,7 +95,7 @@ class DeletionTeller(CommandTeller):
         if not self.story.has("replaced"):
             self.story.tell(
                 StepText(
-                    "replaced", localized("Replaced", "대체"),
+                    "replaced", REPLACED,
                     localized(
                         "The {kind} still wants {pods}, so its controller creates a new one: {pod}.",
                         "{kind}(은/는) 여전히 {pods}를 원하므로 컨트롤러가 새 Pod {pod}(을/를) 만듭니다.",
@@ -185,7 +186,7 @@ class DeletionTeller(CommandTeller):
             self.conclude_ready()
         elif self.writes[0].kind == "Pod":
             is_owned = controller_of(self.writes[0].stored.document) is not None
-            gone = localized("{subject} is gone.", "{subject}(이/가) 사라졌습니다.", subject=self.subject())
+            gone = IS_GONE.filled({"subject": self.subject()})
             self.conclude(
                 _GONE,
                 both(

@@ -10,9 +10,10 @@ from orrery.run.diagnosis.chains.nodes import budgets_of, refusal_of
 from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
 from orrery.run.narration.stories.obstacles import answer_of, obstacle_of
 from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.phrases import BLOCKED, EVICTED, REFUSED
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, CONFIRMS_NS
+from orrery.run.narration.stories.teller import CONFIRMS_NS
 from orrery.run.narration.stories.wording import as_sentence, both, called, fitting, names, pod_addresses, short
 from orrery.run.narration.stories.workload import can_move, nodes_of, workloads_of
 
@@ -66,7 +67,7 @@ class DrainTeller(CommandTeller):
         )
         about = [f"host:{self._node}", *pod_addresses(self._pods.values())]
         title = localized("Drain {node}", "{node} 드레인", node=node)
-        return title, StepText("opening", localized("Cordoned", "코든"), sentence, background, about=about)
+        return title, StepText("opening", localized("Cordoned", "cordon 설정"), sentence, background, about=about)
 
     def own_outages(self) -> tuple[str, ...]:
         return ("outage/eviction",) if self.story.has("refused") and self.story.state != "done" else ()
@@ -80,7 +81,7 @@ class DrainTeller(CommandTeller):
                     "result", localized("Called off", "취소"),
                     localized(
                         "{node} is no longer cordoned. Pods that have left do not move back.",
-                        "{node}의 코든이 풀렸습니다. 이미 떠난 Pod는 돌아오지 않습니다.",
+                        "{node}의 cordon이 풀렸습니다. 이미 떠난 Pod는 돌아오지 않습니다.",
                         node=short(self._node),
                     ),
                 )
@@ -92,7 +93,7 @@ class DrainTeller(CommandTeller):
         if refused and not self.story.has("refused"):
             self.story.tell(
                 StepText(
-                    "refused", localized("Refused", "거부"),
+                    "refused", REFUSED,
                     localized(
                         "The API server refuses to evict {pod}, because a disruption budget protects it.",
                         "PodDisruptionBudget이 보호하고 있어 API 서버가 {pod}의 축출을 거부합니다.",
@@ -126,7 +127,7 @@ class DrainTeller(CommandTeller):
         elif nodes_of(new) and not self.story.has("budget"):
             self.story.tell(
                 StepText(
-                    "evicted", localized("Evicted", "축출"),
+                    "evicted", EVICTED,
                     localized(
                         "kubectl has evicted {count} of {total}. A Pod never moves, so its controller starts a new "
                         "one, on {nodes}.",
@@ -191,7 +192,7 @@ class DrainTeller(CommandTeller):
             if bare is not None
             else localized(
                 "kubectl has not evicted any Pod, and the node stays cordoned. The command's output says why.",
-                "kubectl이 Pod를 하나도 축출하지 않았고 노드는 코든 상태로 남습니다. 이유는 명령의 출력에 있습니다.",
+                "kubectl이 Pod를 하나도 축출하지 않았고 노드는 cordon 상태로 남습니다. 이유는 명령의 출력에 있습니다.",
             )
         )
         self.story.block(StepText("gave-up", BLOCKED, sentence, tone="bad", about=pod_addresses(staying)))
@@ -218,6 +219,6 @@ class DrainTeller(CommandTeller):
             )
         background = localized(
             "Pods of DaemonSets stay. The node takes no new Pods until you uncordon it.",
-            "DaemonSet의 Pod는 남습니다. 언코든하기 전까지 이 노드는 새 Pod를 받지 않습니다.",
+            "DaemonSet의 Pod는 남습니다. uncordon하기 전까지 이 노드는 새 Pod를 받지 않습니다.",
         )
         self.conclude(_DRAINED, both(sentence, self.recovery()), background, [f"host:{self._node}"])

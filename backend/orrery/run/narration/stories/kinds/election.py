@@ -4,15 +4,15 @@ from orrery.etcd.events import RaftStateChanged, VoteCast, VotesCounted
 from orrery.kernel import MILLISECOND, SECOND, FlowStarted, TraceEvent, localized
 from orrery.records.consensus import QuorumRecord
 from orrery.run.events.labels import host_of
-from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.phrases import LEADER_LOST, NEW_LEADER, REPAIR
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
 from orrery.run.narration.stories.wording import both, duration, short
 
 SETTLES_NS = SECOND
 FAILS_NS = 20 * SECOND  # an election that takes longer is not expected to succeed
-_NEW_LEADER = localized("New leader", "새 리더")
 _ON_ETCD = localized(
     "etcd is the cluster's database. Its leader commits a write only when a majority of the members have it.",
     "etcd는 클러스터의 데이터베이스입니다. 리더는 과반의 멤버가 받은 쓰기만 확정합니다.",
@@ -31,7 +31,7 @@ def _member(member: str) -> str:
 
 
 class ElectionTeller(InjectionTeller):
-    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+    def __init__(self, sources: StorySources, story: LiveStory, fault: ObservedFault) -> None:
         super().__init__(sources, story, fault)
         before = fault.before.quorum
         self._old_leader = before.leader if before is not None and before.state == "held" else None
@@ -48,7 +48,7 @@ class ElectionTeller(InjectionTeller):
         return self.story.has("opening", "timeout")
 
     @classmethod
-    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+    def accepts(cls, sources: StorySources, fault: ObservedFault) -> bool:
         host = fault.subject.partition("/")[0]
         starts = (
             fault.is_repair
@@ -187,7 +187,7 @@ class ElectionTeller(InjectionTeller):
         fault, old = self.fault, self._old_leader
         about = [f"component:{each.member}" for each in quorum.voters]
         if fault.is_repair:
-            return StepText("opening", localized("Repair", "복구 조치"), fault.sentence, _ON_ETCD, about=about)
+            return StepText("opening", REPAIR, fault.sentence, _ON_ETCD, about=about)
         if old is None or (quorum.leader == old and quorum.state == "held"):
             sentence = both(
                 self.news,
@@ -211,7 +211,7 @@ class ElectionTeller(InjectionTeller):
             "{name}에 있던 etcd의 리더가 사라졌습니다. 새 리더가 나올 때까지 쓰기와 일관된 읽기는 기다립니다.",
             name=_member(old),
         )
-        return StepText("opening", localized("Leader lost", "리더 상실"), sentence, _ON_ETCD, "bad", about)
+        return StepText("opening", LEADER_LOST, sentence, _ON_ETCD, "bad", about)
 
     def _lost(self, quorum: QuorumRecord) -> StepText:
         sentence = (
@@ -234,7 +234,7 @@ class ElectionTeller(InjectionTeller):
             "Running Pods keep running, but none is scheduled or replaced.",
             "실행 중인 Pod는 계속 실행되지만, 새로 스케줄되거나 대체되지는 않습니다.",
         )
-        return StepText("lost", localized("No quorum", "정족수 없음"), sentence, background, "bad")
+        return StepText("lost", localized("No quorum", "쿼럼 없음"), sentence, background, "bad")
 
     def _conclude(self, quorum: QuorumRecord, leader: str) -> None:
         size, about = len(quorum.voters), [f"component:{leader}"]
@@ -245,10 +245,10 @@ class ElectionTeller(InjectionTeller):
                     "멤버가 충분히 돌아올 때까지 etcd는 {time} 동안 아무것도 저장하지 못했습니다.",
                     time=duration(self._open_ns - self._lost_ns),
                 )
-                self.conclude(localized("Quorum is back", "정족수 회복"), sentence, about=about)
+                self.conclude(localized("Quorum is back", "쿼럼 회복"), sentence, about=about)
         elif self._won is not None and size > 1:
             self.conclude(
-                _NEW_LEADER,
+                NEW_LEADER,
                 localized(
                     "{votes} votes out of {size} are a majority, so {name} leads. No committed write was lost.",
                     "{size}표 중 {votes}표로 과반을 얻어 {name}(이/가) 리더가 됩니다. 커밋된 쓰기는 유실되지 "
@@ -262,7 +262,7 @@ class ElectionTeller(InjectionTeller):
             )
         elif self.sources.now_ns - self._open_ns >= (FAILS_NS if self._is_starting(quorum) else 3 * SETTLES_NS):
             self.conclude(
-                localized("Quorum holds", "정족수 유지"),
+                localized("Quorum holds", "쿼럼 유지"),
                 localized(
                     "{name} leads, and {together} of {size} members are a majority, so writes go through.",
                     "{name}(이/가) 리더이고 멤버 {size}개 중 {together}개로 과반이므로 쓰기가 처리됩니다.",

@@ -4,11 +4,11 @@ from orrery.client.election import LEASE_DURATION_NS
 from orrery.kernel import SECOND, localized
 from orrery.run.diagnosis.faults.control_plane import CONTROLLERS, SCHEDULER
 from orrery.run.events.labels import host_of
-from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.phrases import BLOCKED, LEADER_LOST, NEW_LEADER, WAITING
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, WAITING
 from orrery.run.narration.stories.wording import both, duration, short
 
 _ROLES = {
@@ -21,18 +21,18 @@ _MEANWHILE = {
 _OUTAGES = {SCHEDULER: "outage/scheduler", CONTROLLERS: "outage/controllers"}
 
 
-def _lost(fault: InjectedFault) -> list[str]:
+def _lost(fault: ObservedFault) -> list[str]:
     return [name for name in _ROLES if name in fault.before.leaders and name not in fault.after.leaders]
 
 
 class FailoverTeller(InjectionTeller):
-    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+    def __init__(self, sources: StorySources, story: LiveStory, fault: ObservedFault) -> None:
         super().__init__(sources, story, fault)
         self._names = _lost(fault)
         self._name = self._names[-1]
 
     @classmethod
-    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+    def accepts(cls, sources: StorySources, fault: ObservedFault) -> bool:
         quorum = fault.after.quorum
         is_about_etcd = fault.subject.endswith("/etcd")
         return (
@@ -54,7 +54,7 @@ class FailoverTeller(InjectionTeller):
         elif all(silences.works(name, now_ns) for name in self._names):
             new = silences.leader(self._name, now_ns).source
             self.conclude(
-                localized("New leader", "새 리더"),
+                NEW_LEADER,
                 localized(
                     "The {role} on {host} holds the Lease after {time}, and catches up on what was left undone.",
                     "{time} 만에 {host}의 {role}(이/가) Lease를 얻어 밀린 일을 처리합니다.",
@@ -106,5 +106,5 @@ class FailoverTeller(InjectionTeller):
             "Only the instance that holds a Lease works. The others stand by.",
             "Lease를 가진 인스턴스만 동작하고 나머지는 대기합니다.",
         )
-        title = localized("Leader lost", "리더 상실")
+        title = LEADER_LOST
         return StepText("opening", title, both(self.news, means), background, "bad", [f"component:{old}"])

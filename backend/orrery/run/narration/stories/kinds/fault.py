@@ -5,13 +5,13 @@ from orrery.machinery.objects import condition_is_true
 from orrery.machinery.resources import PODS
 from orrery.run.diagnosis.chains.following import chain_of
 from orrery.run.diagnosis.faults.control_plane import CONTROLLERS, LEADERS, SCHEDULER
-from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.obstacles import answer_of
 from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.phrases import BLOCKED, RECOVERED, REPAIR, RESULT, WAITING
 from orrery.run.narration.stories.reactions import StoryReactions
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, RECOVERED, WAITING
 from orrery.run.narration.stories.wording import both, short
 from orrery.run.narration.stories.workload import workloads_of
 from orrery.run.words.fault_texts import FAULT_TEXTS
@@ -22,7 +22,7 @@ RETURNS_NS = 40 * SECOND  # and a repaired component works again
 
 
 class FaultTeller(InjectionTeller):
-    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+    def __init__(self, sources: StorySources, story: LiveStory, fault: ObservedFault) -> None:
         super().__init__(sources, story, fault)
         self._reactions = StoryReactions(self)
         self._own: tuple[str, ...] = ()
@@ -37,7 +37,7 @@ class FaultTeller(InjectionTeller):
     def advance(self) -> None:
         fault, age_ns = self.fault, self.sources.now_ns - self.story.began_ns
         if not self.story.steps:
-            title = localized("Repair", "복구 조치") if fault.is_repair else localized("Fault", "장애")
+            title = REPAIR if fault.is_repair else localized("Fault", "장애")
             self.story.tell(
                 StepText(
                     "fault", title, fault.sentence, self._expected(), "plain" if fault.is_repair else "bad",
@@ -132,4 +132,4 @@ class FaultTeller(InjectionTeller):
                 "지금까지는 클러스터가 견디고 있어 중단된 Service가 없습니다.",
             )
         )
-        self.conclude(localized("Result", "결과"), self.recovery() or sentence, self._expected(), self._about())
+        self.conclude(RESULT, self.recovery() or sentence, self._expected(), self._about())

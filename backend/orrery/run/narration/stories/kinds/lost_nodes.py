@@ -13,12 +13,13 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.run.diagnosis.faults.control_plane import CONTROLLERS
-from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.obstacles import NO_API, NO_CONTROLLERS
 from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.phrases import BLOCKED, NOT_REPLACED, RECOVERED, REPLACED, RESULT, WAITING
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, CONFIRMS_NS, RECOVERED, WAITING, harm_sentence
+from orrery.run.narration.stories.teller import CONFIRMS_NS, harm_sentence
 from orrery.run.narration.stories.wording import as_sentence, both, called, duration, fitting, names, pod_addresses
 from orrery.run.narration.stories.workload import can_move, workloads_of
 from orrery.run.words import settings
@@ -29,7 +30,7 @@ STALLED_NS = 30 * SECOND  # a standby controller manager takes over sooner
 _SHUTDOWN = "shutdown-host"
 
 
-def _lost(sources: StorySources, fault: InjectedFault) -> list[str]:
+def _lost(sources: StorySources, fault: ObservedFault) -> list[str]:
     if fault.name == _SHUTDOWN and sources.is_worker(fault.subject):
         return [fault.subject]
     before, after = fault.before, fault.after
@@ -39,7 +40,7 @@ def _lost(sources: StorySources, fault: InjectedFault) -> list[str]:
 
 
 class LostNodesTeller(InjectionTeller):
-    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+    def __init__(self, sources: StorySources, story: LiveStory, fault: ObservedFault) -> None:
         super().__init__(sources, story, fault)
         self._nodes = _lost(sources, fault)
         self._pods = {uid_of(pod): pod for pod in sources.pods_on(*self._nodes) if can_move(pod)}
@@ -51,7 +52,7 @@ class LostNodesTeller(InjectionTeller):
         self._known = {uid_of(pod) for each in self.workloads for pod in each.pods}
 
     @classmethod
-    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+    def accepts(cls, sources: StorySources, fault: ObservedFault) -> bool:
         return not fault.is_repair and bool(_lost(sources, fault)) and not fault.has_stopped_api
 
     def on_event(self, event: TraceEvent) -> None:
@@ -119,8 +120,8 @@ class LostNodesTeller(InjectionTeller):
                 "{nodes}의 Pod는 계속 실행되지만 하트비트가 도착하지 않습니다.",
                 nodes=names(self._nodes),
             )
-            whole = localized("{first} {second}", first=self.fault.sentence, second=silent)
-            title, sentence = localized("Contact lost", "연락 두절"), fitting(whole, silent)
+            whole = both(self.fault.sentence, silent)
+            title, sentence = localized("Contact lost", "연락 두절"), whole if silent in whole else silent
         about = [*self._about, *pod_addresses(self._pods.values())]
         if outage is not None:
             return StepText("outage", title, harm_sentence(outage), sentence, "bad", about)
@@ -274,7 +275,7 @@ class LostNodesTeller(InjectionTeller):
                 name=self._name,
             )
             if not self.tell_obstacle():
-                self.story.end(StepText("result", localized("Result", "결과"), sentence, about=self._about))
+                self.story.end(StepText("result", RESULT, sentence, about=self._about))
             return
         if new and ordered is None and not self.story.has("replaced"):
             sentence = (
@@ -296,7 +297,7 @@ class LostNodesTeller(InjectionTeller):
                     "다른 변경으로 {name}의 Pod가 삭제되어, 축출을 기다리지 않고 대체 Pod가 만들어집니다.",
                     name=self._name,
                 )
-            self.story.tell(StepText("replaced", localized("Replaced", "대체"), sentence, about=pod_addresses(new)))
+            self.story.tell(StepText("replaced", REPLACED, sentence, about=pod_addresses(new)))
         if ordered is not None and is_deleting(ordered):
             if self.story.quiet_ns >= 5 * SECOND:
                 self.story.block(
@@ -335,9 +336,7 @@ class LostNodesTeller(InjectionTeller):
             else ""
         )
         if len(bare) == len(self._pods):
-            self.story.end(
-                StepText("result", localized("Not replaced", "대체 없음"), fitting(lost), stay, "bad", self._about)
-            )
+            self.story.end(StepText("result", NOT_REPLACED, fitting(lost), stay, "bad", self._about))
             return
         back = self.recovery() or localized(
             "All replacements are ready after {time}.", "{time} 만에 대체 Pod가 모두 준비되었습니다.", time=self.took

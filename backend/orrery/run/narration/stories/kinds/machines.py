@@ -5,10 +5,10 @@ from orrery.machinery.objects import condition_is_true, uid_of
 from orrery.run.events.flow_titles import parse_title
 from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
 from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.phrases import BLOCKED, DONE, IN_EFFECT, REMOVE, STILL_NOT_READY
 from orrery.run.narration.stories.reactions import SETTLES_NS, StoryReactions
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, DONE
 from orrery.run.narration.stories.wording import both, pod_addresses, short
 from orrery.run.narration.stories.workload import can_move, workloads_of
 from orrery.run.words.names import cut
@@ -53,7 +53,7 @@ class MachineTeller(CommandTeller):
             )
         elif self._verb == "forget":
             title, sentence = (
-                localized("Remove {node}", "{node} 제거", node=node),
+                REMOVE.filled({"node": node}),
                 localized(
                     "The API server deletes the Node {node}. That does not switch its machine off.",
                     "API 서버가 Node {node}(을/를) 삭제합니다. 머신이 꺼지는 것은 아닙니다.",
@@ -62,7 +62,7 @@ class MachineTeller(CommandTeller):
             )
         elif self._verb == "delete":
             title, sentence = (
-                localized("Remove {node}", "{node} 제거", node=node),
+                REMOVE.filled({"node": node}),
                 localized(
                     "The machine {node} is switched off for good, with everything that ran on it.",
                     "{node} 머신이 그 위에서 실행되던 모든 것과 함께 영구히 꺼집니다.",
@@ -78,7 +78,7 @@ class MachineTeller(CommandTeller):
                     what=cut(self.command.start.title, 60),
                 ),
             )
-        return title, StepText("opening", localized("Machine", "머신"), sentence, about=self._about)
+        return title, StepText("opening", localized("Machines", "머신 변경"), sentence, about=self._about)
 
     def advance(self) -> None:
         if self._verb == "create":
@@ -88,7 +88,7 @@ class MachineTeller(CommandTeller):
         else:
             self._reactions.tell()
             if self._reactions.are_over and self.is_over():
-                self.conclude(DONE, localized("The change is in effect.", "변경이 적용되었습니다."))
+                self.conclude(DONE, IN_EFFECT)
 
     def _join(self) -> None:
         node, name = self.sources.node(self._node), short(self._node)
@@ -117,11 +117,7 @@ class MachineTeller(CommandTeller):
             )
         elif self.story.quiet_ns > JOINS_NS:
             self.story.block(
-                StepText(
-                    "silent", BLOCKED,
-                    localized("{name} is still not Ready.", "{name}(은/는) 아직 Ready가 아닙니다.", name=name),
-                    tone="bad", about=self._about,
-                )
+                StepText("silent", BLOCKED, STILL_NOT_READY.filled({"name": name}), tone="bad", about=self._about)
             )
 
     def _leave(self) -> None:

@@ -4,9 +4,9 @@ from orrery.kernel import LocalizedText, localized
 from orrery.run.events.flow_titles import parse_title
 from orrery.run.narration.stories.commands import PersonCommand
 from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.phrases import REFUSED, WAITING
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import StepText
-from orrery.run.narration.stories.teller import WAITING
 from orrery.run.words.names import cut, object_name
 
 _WHY = {
@@ -72,7 +72,7 @@ class RefusalTeller(CommandTeller):
             code=refusal.code, reason=refusal.reason,
         )
         title = localized("Refused: {subject}", "거부됨: {subject}", subject=subject)
-        return title, StepText("refused", localized("Refused", "거부"), sentence, background, "bad")
+        return title, StepText("refused", REFUSED, sentence, background, "bad")
 
     def advance(self) -> None:
         if self.command.refusal is not None:

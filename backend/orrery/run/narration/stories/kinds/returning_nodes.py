@@ -3,12 +3,12 @@
 from orrery.controllers.common.reports import has_pods
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import condition_is_true, is_deleting, pod_is_ready
-from orrery.run.narration.stories.faults import InjectedFault
+from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.obstacles import obstacle_of
 from orrery.run.narration.stories.openings import InjectionTeller
+from orrery.run.narration.stories.phrases import BLOCKED, RECOVERED, STILL_NOT_READY
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.teller import BLOCKED, RECOVERED
 from orrery.run.narration.stories.wording import both, fitting, names, pod_addresses
 from orrery.run.narration.stories.workload import can_move, workloads_of
 
@@ -16,7 +16,7 @@ BOOTS_NS = 60 * SECOND  # a node that takes longer has another problem
 SETTLES_NS = 2 * SECOND  # until a kubelet has reported the real state of its Pods
 
 
-def _returning(fault: InjectedFault) -> list[str]:
+def _returning(fault: ObservedFault) -> list[str]:
     before, after = fault.before, fault.after
     return [
         name for name in before.silent if name not in after.silent or (name in before.off and name not in after.off)
@@ -24,7 +24,7 @@ def _returning(fault: InjectedFault) -> list[str]:
 
 
 class ReturningNodesTeller(InjectionTeller):
-    def __init__(self, sources: StorySources, story: LiveStory, fault: InjectedFault) -> None:
+    def __init__(self, sources: StorySources, story: LiveStory, fault: ObservedFault) -> None:
         super().__init__(sources, story, fault)
         self._nodes = _returning(fault)
         self._name = fault.place(self._nodes)
@@ -35,7 +35,7 @@ class ReturningNodesTeller(InjectionTeller):
         self.follow(workloads_of(sources.objects, [pod for pod in pods if can_move(pod) or is_deleting(pod)]))
 
     @classmethod
-    def accepts(cls, sources: StorySources, fault: InjectedFault) -> bool:
+    def accepts(cls, sources: StorySources, fault: ObservedFault) -> bool:
         return fault.is_repair and bool(_returning(fault)) and fault.before.has_quorum and fault.before.has_entry
 
     def advance(self) -> None:
@@ -111,7 +111,7 @@ class ReturningNodesTeller(InjectionTeller):
             return
         inquiry = self.sources.inquire()
         found = next(filter(None, (obstacle_of(inquiry, inquiry.node(name), {}) for name in self._nodes)), None)
-        plain = localized("{name} is still not Ready.", "{name}(은/는) 아직 Ready가 아닙니다.", name=self._name)
+        plain = STILL_NOT_READY.filled({"name": self._name})
         sentence = (
             fitting(
                 localized(

@@ -8,9 +8,9 @@ from orrery.machinery.objects import Object, controller_of, dig, node_name_of, p
 from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.obstacles import StoryObstacle
 from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.phrases import DONE, OF_WORKLOAD, WAITING
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import StepText
-from orrery.run.narration.stories.teller import DONE, WAITING
 from orrery.run.narration.stories.wording import as_sentence, both, fitting, image_name, pod_addresses, short
 from orrery.run.narration.stories.workload import FollowedWorkload
 from orrery.run.words.reasons import clause
@@ -118,7 +118,7 @@ class RolloutTeller(CommandTeller):
             )
         elif _template(write.before).get("spec") == _template(write.after).get("spec"):
             title, sentence = (
-                localized("Restart", "재시작"),
+                localized("Rolling restart", "롤링 재시작"),
                 localized(
                     "Only the metadata in the Pod template of {name} changes, but that is enough to replace all its "
                     "Pods.",
@@ -135,7 +135,7 @@ class RolloutTeller(CommandTeller):
                     name=name,
                 ),
             )
-        whole = localized("{title}: {name}", title=title, name=name)
+        whole = OF_WORKLOAD.filled({"title": title, "name": name})
         return whole, StepText(
             "opening", title, sentence, "" if self._had_set else _UNCHANGEABLE, about=[self.workloads[0].address]
         )
@@ -254,7 +254,7 @@ class RolloutTeller(CommandTeller):
     def _new_set(self, first: FollowedWorkload, limits: str) -> StepText:
         if self._had_set:
             return StepText(
-                "set", localized("Growing", "확장"),
+                "set", localized("Scaled up", "확장"),
                 localized(
                     "That template's ReplicaSet still exists, so the Deployment controller scales it up again.",
                     "그 템플릿의 ReplicaSet이 남아 있어 Deployment 컨트롤러가 이를 다시 늘립니다.",

@@ -7,9 +7,9 @@ from orrery.machinery.objects import Object, dig, uid_of
 from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.kinds.creation import placed
 from orrery.run.narration.stories.openings import CommandTeller
+from orrery.run.narration.stories.phrases import STORED
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import StepText
-from orrery.run.narration.stories.teller import STORED
 from orrery.run.narration.stories.wording import as_sentence, both, pod_addresses
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
 from orrery.run.words.reasons.workloads import DELETED_FIRST
