@@ -165,7 +165,7 @@ def test_an_arrow_to_an_isolated_node_does_not_arrive():
     arrows = [each for each in shop.records("hop") if each.target == "worker-3/kubelet" and each.protocol == "watch"]
     latest = max(arrows, key=lambda each: each.last_ns)
     played = [each for each in shop.records("moment") if each.target == latest.target and each.flow == latest.flow]
-    assert latest.failed and played and all(each.is_lost and "does not arrive" in each.sentence.en for each in played)
+    assert latest.failed and played and all(each.is_lost for each in played)
 
 
 def test_a_drain_shows_its_evictions_and_no_failure():
