@@ -207,4 +207,4 @@ def test_a_follower_sees_the_presenters_step_and_another_viewer_holds_only_their
     other.expect(lambda: "without a node" in other.narration() and other.is_held())
     presenter.page.keyboard.press(" ")
     follower.expect(lambda: "is running on" in follower.narration() and "is running on" in presenter.narration())
-    assert "without a node" in other.narration()
+    other.keeps(lambda: "without a node" in other.narration(), "who does not follow still holds")

@@ -61,7 +61,7 @@ def test_each_sentence_is_heard_once_and_stays_long_enough(stage, language, rate
     stage.part(click).click()
     stage.expect(lambda: len(stage.page.evaluate("heard")) > 1 and stage.page.locator("[data-ending=true]").count())
     heard = stage.page.evaluate("heard")
-    assert len(heard) == len(dict(heard)) == stage.part("story-step").count()
+    stage.expect(lambda: len(heard) == len(dict(heard)) == stage.part("story-step").count(), "each is heard once")
     for (sentence, from_ms), (_, until_ms) in zip(heard, heard[1:], strict=False):
         assert until_ms - from_ms + 150 >= 1000 * max(2, len(sentence) / rate), sentence
     assert (heard[-1][1] - heard[0][1]) / 1000 + len(heard[-1][0]) / rate <= most_s
@@ -80,7 +80,7 @@ def test_a_click_while_holding_the_latest_step_plays_on_and_the_history_replays_
     press(stage, "PageDown", "for a heartbeat")
     stage.part("heal-all").click()
     stage.expect(lambda: "has power again" in stage.narration() and not stage.is_held())
-    assert "branch=" not in stage.page.url
+    stage.keeps(lambda: "branch=" not in stage.page.url, "the click starts no branch")
     stage.page.reload()
     stage.part("open-history").click()
     stage.expect(lambda: stage.part("history-story").count() == 3 and "before any Pod was" in stage.shown("history"))
