@@ -266,7 +266,7 @@ class Stage:
         return text
 
     def is_held(self) -> bool:
-        """Whether the screen stands still in a story."""
+        """Whether the screen is paused in a story."""
         return self.part("story-hold").get_attribute("aria-pressed") == "true"
 
     def state(self, component: str) -> str:

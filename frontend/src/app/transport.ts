@@ -7,7 +7,7 @@ import { control } from '../actions/actions';
 import { holding } from '../actions/holding.svelte';
 import { type Step, stepBack, stepForward } from './past';
 
-/** Whether the screen stands still until somebody plays on. */
+/** Whether the screen is paused. */
 export const isHeld = (): boolean => (store.live ? store.pace.paused && !store.isBehind : store.direction !== 1);
 
 export function playOrPause(): void {

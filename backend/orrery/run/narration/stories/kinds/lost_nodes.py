@@ -170,7 +170,7 @@ class LostNodesTeller(InjectionTeller):
             self._await_eviction(staying, nodes)
 
     def _is_stalled(self) -> bool:
-        """Tells that nobody is there to notice, once that has lasted."""
+        """Adds a step when no controller manager has been able to watch the nodes for a while."""
         now_ns = self.sources.now_ns
         if self.sources.inquire().silences.works(CONTROLLERS, now_ns):
             self._stalled_ns = None
