@@ -24,6 +24,8 @@ export class StoryPlayer {
   story = '';
   /** The index of the step at whose end the screen will hold. Meanwhile, no sentence waits to be read. */
   goal: number | null = null;
+  /** The ending of an older story that is replayed in the past. The screen holds there, and no newer story takes over before. */
+  replayEndNs: number | null = null;
   /** In a class: the presenter's step, which replaces the reading time. */
   lead: { story: string; index: number } | null = null;
   private index = 0;
@@ -54,7 +56,7 @@ export class StoryPlayer {
 
   /** Shows the present, and waits for no further sentence of the story. */
   stop(): void {
-    [this.ns, this.story, this.goal] = [null, '', null];
+    [this.ns, this.story, this.goal, this.replayEndNs] = [null, '', null, null];
   }
 
   /** For another run. Its story is played only from here on. */
@@ -122,9 +124,9 @@ export class StoryPlayer {
     return Math.max(next.from_ns + 1, shown);
   }
 
-  /** Whether the screen is at the end of the step that it was to play, or no such step will come. */
+  /** Whether the screen is at the end of the step or replay that it was to play, or no such step will come. */
   hasArrived(story: StoryRecord, ns: number): boolean {
-    if (this.goal === null) return false;
+    if (this.goal === null) return ns >= (this.replayEndNs ?? Infinity);
     const goal = story.state === 'running' ? this.goal : Math.min(this.goal, story.steps.length - 1);
     return this.index >= goal && ns >= (endOf(story.steps[goal]) ?? Infinity);
   }

@@ -12,7 +12,7 @@ import { momentAt, walkMoments } from '../model/moments';
 import { Playback } from '../model/playback';
 import { Recording, ShownMessages } from '../model/recording';
 import { type ConnectionState, FrameSocket } from '../model/socket';
-import { beginOf, momentsOf, readingTimeMs, storyAt } from '../model/stories';
+import { beginOf, endOf, momentsOf, readingTimeMs, storyAt } from '../model/stories';
 import type { Screen } from '../model/storyPlayer';
 import { Table as Records } from '../model/table';
 import { type Cursor, Timeline } from '../model/timeline';
@@ -251,7 +251,10 @@ export class Store {
       this.playback.backToLive();
       this.playback.player.play(story, ns);
     } else {
+      const last = story.steps.at(-1)!;
+      const endNs = endOf(last) ?? last.time_ns;
       this.holdAt(story, ns);
+      if (story.id !== this.stories.at(-1)?.id && ns < endNs) this.playback.player.replayEndNs = endNs;
       this.playback.play(1);
     }
     this.followPlayback();
@@ -398,8 +401,9 @@ export class Store {
     this.isBehind = player.ns !== null;
     const held = live ? undefined : this.storyOnScreen(this.playback.displayNs);
     if (held && player.hasArrived(held, this.playback.displayNs)) {
-      [player.goal, this.playback.direction] = [null, 0];
-      this.onArrival();
+      const wasStep = player.goal !== null;
+      [player.goal, player.replayEndNs, this.playback.direction] = [null, null, 0];
+      if (wasStep) this.onArrival();
     }
     return this.playback.displayNs;
   }
@@ -415,8 +419,8 @@ export class Store {
   /** The latest version of the story that is played, or else of the one at an instant. A chapter of an earlier release has none. */
   private storyOnScreen(ns: number): StoryRecord | undefined {
     const { live, shown } = this.recording;
-    const { story, goal } = this.playback.player;
-    const isChosen = this.playback.live || this.playback.direction === 0 || goal !== null;
+    const { story, goal, replayEndNs } = this.playback.player;
+    const isChosen = this.playback.live || this.playback.direction === 0 || goal !== null || replayEndNs !== null;
     const found = (isChosen ? (live.stories.get(story) ?? shown.stories.get(story)) : undefined) ?? storyAt(shown.stories.values(), ns);
     return found && (live.stories.get(found.id) ?? found);
   }
@@ -544,7 +548,7 @@ export class Store {
       : walkMoments(moments, ns, wallMs, (at, ms) => this.walkRecording(at, ms));
     // The next story is entered at its very beginning, so that its first sentence gets its time.
     const begins = tells && player.goal === null ? [...timeline.stories.values()].map((each) => beginOf(each) + 1) : [];
-    return Math.min(next, ...begins.filter((each) => each > ns));
+    return Math.min(next, player.replayEndNs ?? Infinity, ...begins.filter((each) => each > ns));
   }
 
   private walkRecording(ns: number, wallMs: number): number {

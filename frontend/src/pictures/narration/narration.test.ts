@@ -154,6 +154,22 @@ it('gives the first sentence of a story its time when the past is played', () =>
   store.backToLive();
 });
 
+it('replays an older story to its ending at other paces, although a newer one began meanwhile', () => {
+  const [older, newer] = [story(7, [now + 100 * MS, now + 2000 * MS]), story(8, [now + 1000 * MS])];
+  tell(9000, { records: [older, newer], pace: { mode: 'real-time' } });
+  store.tellsStories = true;
+  store.playStory(older);
+  pass(1500);
+  expect(narration()).toBe('Step 1 of story 7.');
+  pass(5000);
+  expect([narration(), store.direction]).toEqual(['Step 2 of story 7.', 0]);
+  store.playStory(older, store.playback.displayNs);
+  pass(1000);
+  expect(narration()).toBe('Step 1 of story 8.');
+  store.tellsStories = false;
+  store.backToLive();
+});
+
 it('gives an outage a notice unless the story is about it', () => {
   const outage = problem('problem/shop/cart', 'service', 'cart is down.', { is_outage: true });
   tell(400, { records: [story(7, [now + MS], { explains: [outage.id] }), outage] });
