@@ -77,6 +77,8 @@ export class Shell {
   /** The session has not had a prompt yet. */
   private isNew = true;
   private isUndone = false;
+  /** A line that was entered in the past waits for its branch. */
+  private isBranching = false;
   /** The session's state, for the session in the next branch. */
   private carried = '';
   private onCarried: (() => void) | undefined;
@@ -183,7 +185,7 @@ export class Shell {
 
   /** Reconnects if the page has switched to another branch. */
   follow(): void {
-    if (!this.opened || this.branch === currentBranch.id || currentBranch.id === PREPARED) return;
+    if (!this.opened || this.isBranching || this.branch === currentBranch.id || currentBranch.id === PREPARED) return;
     this.forget();
     this.notice.clear();
     if (!this.carried) this.announceMove();
@@ -440,18 +442,22 @@ export class Shell {
     else this.send({ type: 'line', text, columns: this.term.cols, language: settings.language });
   }
 
-  /** Commands that are entered in the past create a branch and run there. */
+  /** Commands that are entered in the past create a branch and run there, followed by what is typed meanwhile. */
   private async branchFor(lines: string[]): Promise<void> {
-    this.waiting = [];
+    [this.waiting, this.isBranching] = [lines, true];
     this.screen.note(t('terminal.branching'));
     try {
-      const made = await inThePresent(async (run) => run.branch);
+      const made = await inThePresent(async (run) => run.branch).finally(() => (this.isBranching = false));
       if (made !== currentBranch.id) throw new Error(t('terminal.elsewhere'));
+      const { waiting, typed } = this;
       this.follow();
-      this.queue(lines);
+      this.typed = typed;
+      this.queue(waiting);
     } catch (error) {
+      this.waiting = [];
       this.screen.write(`${error instanceof Error && error.message ? error.message : t('app.failed')}\r\n`);
       if (this.branch === currentBranch.id) this.ask({ type: 'prompt', kind: 'ready', text: this.screen.prompt });
+      else this.follow();
     }
   }
 
