@@ -105,9 +105,8 @@ def test_an_outage_tells_its_story_when_it_is_over(stage):
     stage.part("lanes-toggle").click()
     stage.part("lane-shop/frontend").locator("[data-state=failing]").first.click()
     stage.expect(lambda: stage.shown("downtime-length").split()[:2] in (["5", "min"], ["6", "min"]))
-    stage.expect(
-        lambda: "tolerationSeconds=300" in stage.shown("why-history") and "needs cart" in stage.shown("why-history")
-    )
+    stage.expect(lambda: "tolerationSeconds=300" in stage.shown("why-history"))
+    stage.expect(lambda: "depends on cart" in stage.shown("why-history"))
     stage.part("downtime-begin").click()
     stage.expect(lambda: "no Pod responds" in stage.shown("service-row"))
     stage.expect(lambda: "min" in stage.shown("lane-shop/cart").split(), "the lanes still show the whole run")

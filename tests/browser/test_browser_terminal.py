@@ -89,8 +89,7 @@ def test_a_terminal_that_is_moved_in_a_busy_browser_still_follows_its_output(sta
     stage.wait(lambda: f"the last number is shown: {printed(stage)}", lambda: "\n130\n" in printed(stage))
 
 
-@pytest.mark.long
-def test_a_command_typed_in_the_past_branches_the_run_and_acts_there(stage: Stage) -> None:
+def open_terminal_in_the_past(stage: Stage) -> None:
     stage.open()
     stage.run_deployment()
     stage.pause()
@@ -101,14 +100,28 @@ def test_a_command_typed_in_the_past_branches_the_run_and_acts_there(stage: Stag
     stage.wait("a note announces the branch", lambda: "starts a new branch" in stage.text("terminal-past"))
     stage.wait("the prompt is shown", lambda: "root@cp-1:~#" in printed(stage))
     stage.page.locator(".xterm-helper-textarea").focus()
+
+
+@pytest.mark.long
+@pytest.mark.needs_server("it holds back the server's answer")
+def test_a_line_typed_while_the_branch_is_being_made_runs_there_too(stage: Stage) -> None:
+    open_terminal_in_the_past(stage)
     forks = []
     stage.page.route("**/api/fork*", lambda route: forks.append(route))
     type_line(stage, "kubectl get deployments")
-    stage.wait("the terminal says that the run is replayed", lambda: "Replaying the run" in printed(stage) and forks)
+    stage.wait("the page asks for a branch", lambda: forks)
     type_line(stage, "echo typed $((1 + 1))nd")
     forks[0].fallback()
-    stage.wait("what was typed meanwhile runs too", lambda: "typed 2nd" in printed(stage))
+    stage.wait("the second line has run", lambda: "typed 2nd" in printed(stage))
     stage.expect(lambda: "No resources found in default namespace." in printed(stage).partition("typed 2nd")[0])
+
+
+@pytest.mark.long
+def test_a_command_typed_in_the_past_branches_the_run_and_acts_there(stage: Stage) -> None:
+    open_terminal_in_the_past(stage)
+    type_line(stage, "kubectl get deployments")
+    stage.wait("the terminal says that the run is replayed", lambda: "Replaying the run" in printed(stage))
+    stage.wait("kubectl finds no Deployments", lambda: "No resources found in default namespace." in printed(stage))
     _, branches = stage.server.get("/api/branches")
     stage.expect(lambda: len(branches) == 2 and f"branch={branches[1]['id']}" in stage.page.url)
     _, live = stage.server.get("/api/object?resource=deployments&namespace=default&name=web")
