@@ -29,8 +29,7 @@ def test_a_deployment_is_created_scaled_and_deleted():
     cluster.simulation.actions.apply([workload("web", 2)])
     cluster.assert_told("""
         Stored | The API server checks the request and stores Deployment web in etcd. It has no Pods yet.
-        Pods created | The Deployment controller creates a ReplicaSet, and its controller creates the 2 Pods that it
-            lacks.
+        Pods created | The Deployment controller creates a ReplicaSet, whose controller asks the API server for 2 Pods.
         Filter | The scheduler sees a Pod without a node. All 3 workers have room for it.
         Score | 2 workers tie for the highest score, so the scheduler picks one at random: worker-N.
         Bind | The scheduler tells the API server its choice. It never contacts the worker.
@@ -41,8 +40,8 @@ def test_a_deployment_is_created_scaled_and_deleted():
     cluster.click("scale-up", "deployments/web", 0)
     cluster.assert_told("""
         Stored | The API server stores the new goal for web: 3 Pods instead of 2. No Pod has changed yet.
-        Too few | The ReplicaSet controller wants 3 Pods and counts 2, so it creates 1 more.
-        Placed | The scheduler picks worker-N, where the kubelet starts the containers.
+        Too few | The ReplicaSet controller wants 3 Pods and counts 2, so it asks the API server for 1 more.
+        Placed | The scheduler picks worker-N, and leaves it to the kubelet there to start the containers.
         Done | web now has 3 Pods ready, on worker-N and others. That took TIME.
         done
     """)
@@ -58,7 +57,7 @@ def test_a_deployment_is_created_scaled_and_deleted():
     cluster.assert_told("""
         Deleted | The API server marks Pod web-xxxxx as Terminating, which tells the kubelet to stop it.
         Replaced | The ReplicaSet still wants 1 Pod, so its controller creates a new one: web-xxxxx.
-        Placed | The scheduler picks worker-N, where the kubelet starts the containers.
+        Placed | The scheduler picks worker-N, and leaves it to the kubelet there to start the containers.
         Done | web now has 1 Pod ready, on worker-N. That took TIME.
         done
     """)
@@ -87,8 +86,7 @@ def test_a_pod_does_not_fit_until_there_is_room():
     cluster.wait(10)
     cluster.assert_told("""
         Stored | The API server checks the request and stores Deployment big in etcd. It has no Pods yet.
-        Pods created | The Deployment controller creates a ReplicaSet, and its controller creates the 4 Pods that it
-            lacks.
+        Pods created | The Deployment controller creates a ReplicaSet, whose controller asks the API server for 4 Pods.
         Filter | The scheduler sees a Pod without a node. All 3 workers have room for it.
         Score | 2 workers tie for the highest score, so the scheduler picks one at random: worker-N.
         Bind | The scheduler tells the API server its choice. It never contacts the worker.
@@ -109,13 +107,12 @@ def test_a_pod_preempts_another():
     cluster.simulation.actions.apply([urgent])
     cluster.assert_told("""
         Stored | The API server checks the request and stores Deployment high in etcd. It has no Pods yet.
-        Pods created | The Deployment controller creates a ReplicaSet, and its controller creates the 1 Pod that it
-            lacks.
+        Pods created | The Deployment controller creates a ReplicaSet, whose controller asks the API server for 1 Pod.
         Filter | The scheduler looks for a node for high-xxxxx, but no worker has the requested 3 CPU left.
         Preemption | high-xxxxx has a higher priority, so the scheduler evicts low-xxxxx from worker-N to make room.
         Room made | Now there is room, so the scheduler assigns high-xxxxx to worker-N.
         Start | The kubelet on worker-N sees its new Pod, and has the container runtime start it.
-        Running | high now has 1 Pod ready, on worker-N. That took TIME.
+        Running | high now has 1 Pod ready, on worker-N. That took TIME. The preemption leaves 1 Pod Pending.
         done
     """)
 
@@ -154,6 +151,43 @@ def test_a_broken_version_is_stuck_through_its_retries_and_rolled_back():
         Done | The rollout is complete after TIME: frontend has 3 Pods ready, all on the wanted version.
         done
     """)
+
+
+def test_a_rollback_removes_unavailable_pods_before_a_new_one_is_ready():
+    cluster = plain()
+    cluster.run("kubectl create deployment web --image=nginx:1.27 --replicas=4")
+    cluster.finish()
+    cluster.run("kubectl set image deployment/web nginx=nginx:missing")
+    cluster.finish()
+    cluster.run("kubectl rollout undo deployment/web")
+    cluster.assert_told("""
+        Rollback | web gets an earlier Pod template back. A rollback is just another rollout.
+        Removed | Removing the other version's Pods stays within maxUnavailable, so they go without waiting for a new
+            one.
+        Scaled up | That template's ReplicaSet still exists, so the Deployment controller scales it up again.
+        Done | The rollout is complete after TIME: web has 4 Pods ready, all on the wanted version.
+        done
+    """)
+
+
+def test_a_drain_says_that_it_is_over_although_a_replacement_does_not_fit():
+    cluster = plain()
+    cluster.simulation.actions.apply([workload("web", 3, container=THREE_CPU)])
+    cluster.wait(10)
+    cluster.type("kubectl drain worker-1 --ignore-daemonsets")
+    cluster.wait(10)
+    assert "Blocked | worker-N is drained. web-xxxxx stays Pending" in cluster.transcript()
+
+
+def test_a_stateful_set_does_not_wait_for_a_node_that_has_been_deleted():
+    cluster = plain()
+    cluster.simulation.actions.apply([workload("db") | {"kind": "StatefulSet"}])
+    cluster.wait(10)
+    node = cluster.node_of("db")
+    cluster.fault("crash-host", 70, host=node)
+    cluster.run(f"kubectl delete node {node}")
+    cluster.wait(70)
+    assert "Blocked" not in cluster.transcript(-2) and "All replacements are ready" in cluster.transcript(-2)
 
 
 def test_a_budget_blocks_a_drain_which_goes_on_in_the_history():
@@ -242,6 +276,13 @@ def test_etcd_elects_a_leader_and_then_loses_its_quorum():
     """)
 
 
+def test_an_outage_after_the_result_ends_with_the_recovery():
+    cluster = shop()
+    cluster.fault("crash-host", 70, host=cluster.leader("etcd").partition("/")[0])
+    titles = [line.partition(" | ")[0] for line in cluster.transcript().splitlines()]
+    assert titles[4:] == ["New leader", "Outage", "Recovered", "done"]
+
+
 def test_a_standby_scheduler_takes_over():
     cluster = shop()
     cluster.fault("crash-process", 0, component=cluster.leader("kube-scheduler"))
@@ -284,6 +325,25 @@ def test_containers_crash_hang_and_leak():
     """)
 
 
+def test_a_pod_whose_status_is_outdated_is_not_called_ready():
+    cluster = plain()
+    cluster.run("kubectl create deployment web --image=nginx:1.27 --replicas=2")
+    cluster.finish()
+    cluster.fault("crash-host", 1, host=cluster.node_of("web"))
+    cluster.run("kubectl scale deployment web --replicas=3")
+    cluster.finish()
+    assert cluster.transcript().endswith("Blocked | web is stuck, because worker-N is off.\nblocked")
+    cluster.fault("heal-all", 0)
+    assert cluster.transcript(-2).endswith("blocked"), "the machine has power, but its containers are gone"
+    cluster.wait(20)
+    assert "web now has 3 Pods ready" in cluster.transcript(-2)
+
+    cluster.fault("crash-process", 1, component=f"{cluster.node_of('web')}/kubelet")
+    cluster.break_program("crash-container", "web")
+    cluster.finish()
+    assert cluster.transcript().endswith("Blocked | web is stuck, because kubelet is not running on worker-N.\nblocked")
+
+
 def test_a_crash_loop_keeps_its_sentence():
     cluster = shop()
     cluster.break_program("crash-loop", "cart")
@@ -310,6 +370,9 @@ def test_an_autoscaler_follows_the_load():
             autoscaler's maxReplicas.
         done
     """)
+    cluster.run("kubectl scale -n shop deployment frontend --replicas=6")
+    cluster.finish()
+    assert cluster.transcript().endswith("Its autoscaler may change that number again.\ndone")
 
 
 def test_anything_else_gets_a_general_story():

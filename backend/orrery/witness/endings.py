@@ -42,7 +42,7 @@ class EndingWitness:
             r"^(\S+) now has (\d+) Pods? ready": self._has_ready,
             r"rollout is complete after [^:]+: (\S+) has (\d+) Pods? ready": self._is_rolled_out,
             r"(\S+) is running on (\S+), after": self._runs_on,
-            r"^(\S+) is ready again": lambda name: any(map(pod_is_ready, self._pods(name))),
+            r"^(\S+) is ready again": lambda name: any(map(self._serves, self._pods(name))),
             r"^(\S+) has no running Pods": lambda name: not self._active(name),
             r"^No Pod of (\S+) is left": lambda name: not self._active(name),
             r"^Pod (\S+) is gone": lambda name: not self._pods(name),
@@ -85,8 +85,11 @@ class EndingWitness:
         pods = [each for each in self._objects.all_of(PODS) if pod_is_active(each.document)]
         return [each.document for each in pods if (top := top_owner(each, self._objects)) and top.name == workload]
 
+    def _serves(self, pod: Object) -> bool:
+        return pod_is_ready(pod) and self._run.kernel.hosts[node_name_of(pod)].up
+
     def _has_ready(self, workload: str, count: str) -> bool:
-        return [pod_is_ready(pod) for pod in self._active(workload)] == [True] * int(count)
+        return [self._serves(pod) for pod in self._active(workload)] == [True] * int(count)
 
     def _is_rolled_out(self, workload: str, count: str) -> bool:
         labels = (pod["metadata"]["labels"] for pod in self._active(workload))
@@ -94,7 +97,7 @@ class EndingWitness:
         return self._has_ready(workload, count) and len(versions) <= 1
 
     def _runs_on(self, name: str, host: str) -> bool:
-        return any(pod_is_ready(pod) and node_name_of(pod) == host for pod in self._pods(name))
+        return any(self._serves(pod) and node_name_of(pod) == host for pod in self._pods(name))
 
     def _is_refused(self, name: str) -> bool:
         return any(dig(find_condition(pod, "PodScheduled"), "status") == "False" for pod in self._pods(name))

@@ -40,7 +40,7 @@ class CommandTeller(Storyteller):
 
     def take(self, write: PersonWrite) -> None:
         """Called once with each write that the story is about."""
-        self.follow([FollowedWorkload(self.sources.objects, write.stored)])
+        self.follow([FollowedWorkload(self.sources, write.stored)])
 
     def command_went_on(self, command: PersonCommand) -> None:
         known = {each.stored.id: at for at, each in enumerate(self.writes)}
@@ -53,7 +53,7 @@ class CommandTeller(Storyteller):
                 self.writes.append(write)
                 self.take(write)
         others = (each for each in command.writes if each.stored.id not in known and each.kind in OWNERS)
-        self.follow([FollowedWorkload(self.sources.objects, each.stored) for each in others if not each.is_deletion])
+        self.follow([FollowedWorkload(self.sources, each.stored) for each in others if not each.is_deletion])
         self.command = command
         self.story.title, first = self.opening()
         self.story.retell(first)
@@ -65,7 +65,7 @@ class CommandTeller(Storyteller):
         more = len({each.stored.id for each in self.command.writes}) - 1
         return localized("{name} and {more} more", "{name} 외 {more}개", name=name, more=more) if more else name
 
-    def conclude_ready(self, title: str = DONE, background: str = "") -> None:
+    def conclude_ready(self, title: str = DONE, background: str = "", remark: str = "") -> None:
         """Ends the story by counting the Pods that are ready."""
         ready = [pod for each in self.workloads for pod in each.ready]
         sentence = (
@@ -84,7 +84,7 @@ class CommandTeller(Storyteller):
             background = answer_of(chain_of(self.sources.inquire(), document)) if document is not None else ""
             sentence = localized("{name} has no running Pods.", "{name}에는 실행 중인 Pod가 없습니다.")
         filled = sentence.filled(parts | {"nodes": _places(nodes_of(ready))})
-        self.conclude(title, both(filled, self.recovery()), background)
+        self.conclude(title, both(both(filled, self.recovery()), remark), background)
 
 
 class InjectionTeller(Storyteller):

@@ -26,6 +26,12 @@ def preempting(event: SchedulingDecision, preemption: Preemption) -> StepText:
     return StepText("preempt", localized("Preemption", "선점"), sentence, background, "wait", about)
 
 
+def left_pending(count: int) -> str:
+    return localized(
+        "The preemption leaves {pods} Pending.", "선점으로 {pods}가 Pending으로 남습니다.", pods=has_pods(count)
+    )
+
+
 def room_made(event: SchedulingDecision) -> StepText:
     sentence = localized(
         "Now there is room, so the scheduler assigns {pod} to {node}.",

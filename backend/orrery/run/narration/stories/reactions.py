@@ -46,7 +46,7 @@ class StoryReactions:
         uids = {fact.subject.removeprefix("pod:") for fact in facts if fact.subject.startswith("pod:")}
         if uids:
             pods = [each.document for each in sources.objects.all_of(PODS) if uid_of(each.document) in uids]
-            self._teller.follow(workloads_of(sources.objects, pods))
+            self._teller.follow(workloads_of(sources, pods))
 
     def _tell(self, fact: CausalFact) -> None:
         actor = fact.actor if " on " in fact.actor else names.with_article(fact.actor)

@@ -4,8 +4,9 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from orrery.cluster import Cluster
-from orrery.machinery.objects import Object, find_condition, node_name_of, uid_of
+from orrery.machinery.objects import Object, find_condition, name_of, node_name_of, pod_is_ready, uid_of
 from orrery.machinery.resources import NODES, PODS
+from orrery.node.kubelet.manifests.static_pods import uid_on_node
 from orrery.run.diagnosis.chains.inquiry import WhyInquiry
 from orrery.run.diagnosis.faults.control_plane import ControlPlane
 from orrery.run.diagnosis.services.availability import Availability
@@ -15,6 +16,7 @@ from orrery.run.facts.etcd.quorum import Quorum
 from orrery.run.facts.objects.reports import Reports
 from orrery.run.facts.objects.stored import Objects
 from orrery.run.facts.traffic.dependencies import Dependencies
+from orrery.run.facts.workloads.pod_processes import PodProcesses
 from orrery.run.narration.moments.log import MomentLog
 
 
@@ -51,6 +53,13 @@ class StorySources:
     def is_on(self, host: str) -> bool:
         found = self.cluster.kernel.hosts.get(host)
         return found is not None and found.up
+
+    def is_ready(self, pod: Object) -> bool:
+        """Whether a Pod is ready and really runs. A silent kubelet leaves its stored status outdated."""
+        if not pod_is_ready(pod):
+            return False
+        _, running = PodProcesses(self.cluster).look(node_name_of(pod), name_of(pod), uid_on_node(pod))
+        return running > 0
 
     def is_worker(self, host: str) -> bool:
         found = self.cluster.kernel.hosts.get(host)

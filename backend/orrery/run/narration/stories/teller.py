@@ -7,12 +7,12 @@ from orrery.run.diagnosis.causes.sentences import with_causes
 from orrery.run.diagnosis.services.downtime import Downtime
 from orrery.run.narration.stories.commands import PersonCommand
 from orrery.run.narration.stories.obstacles import CRASHES, OTHER, OWN, RETRY, STALLS, StoryObstacle, obstacle_of
-from orrery.run.narration.stories.phrases import BLOCKED, DELETED, WAITING
+from orrery.run.narration.stories.phrases import BLOCKED, DELETED, RECOVERED, WAITING
 from orrery.run.narration.stories.placement import PlacementSteps
-from orrery.run.narration.stories.preemption import room_made
+from orrery.run.narration.stories.preemption import left_pending, room_made
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.wording import as_sentence, called, duration, fitting, pod_addresses
+from orrery.run.narration.stories.wording import as_sentence, both, called, duration, fitting, pod_addresses
 from orrery.run.narration.stories.workload import MOST_FOLLOWED, FollowedWorkload
 from orrery.run.narration.summaries.harm import Harm, harm_of, matters
 from orrery.scheduler.events import SchedulingDecision
@@ -27,6 +27,7 @@ RECOVERS_NS = 5 * SECOND
 MOST_DOWNTIMES = 100
 OUTAGE = "outage"
 _OUTAGE = localized("Outage", "서비스 중단")
+_REQUESTS_SUCCEED = localized("Those requests no longer fail.", "그 요청은 이제 실패하지 않습니다.")
 
 
 class Storyteller:
@@ -92,6 +93,8 @@ class Storyteller:
         self._note_downtimes()
         if self.story.state == "done":
             self.look_back()
+        elif self.story.has("result") and self.story.latest_key == OUTAGE:
+            self._await_recovery()
         else:
             self.advance()
         is_told = self.story.has(OUTAGE) and self.story.state != "done"
@@ -102,6 +105,11 @@ class Storyteller:
         """Called for a while after the end, because a Pod may crash only after it has become ready."""
         if not self.tell_outage(is_lasting=True):
             self.tell_obstacle(only_lasting=True)
+
+    def _await_recovery(self) -> None:
+        """Follows an outage that has come after the result, so that the result is not told twice."""
+        if self.is_over():
+            self.conclude(RECOVERED, self.recovery() or _REQUESTS_SUCCEED)
 
     def own_outages(self) -> tuple[str, ...]:
         """Returns the ids of the control plane's outages that the story tells."""
@@ -246,6 +254,9 @@ class Storyteller:
 
     def conclude(self, title: str, sentence: str, background: str = "", about: Sequence[str] = ()) -> None:
         things = about or [each.address for each in self.workloads]
+        pending = self.sources.unschedulable_pods() - self._unplaced if self.story.has("preempt") else set()
+        if pending and self.is_latest:
+            sentence = both(sentence, left_pending(len(pending)))
         self.story.end(StepText("result", title, sentence, background, "ok", things))
 
     def end_if_deleted(self) -> bool:

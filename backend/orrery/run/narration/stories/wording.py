@@ -24,11 +24,15 @@ def fitting(*texts: str) -> str:
     return next((text for text in texts if text and fits(text)), texts[-1])
 
 
+def joined(first: str, second: str) -> str:
+    return localized("{first} {second}", first=first, second=second)
+
+
 def both(first: str, second: str) -> str:
     """Joins two sentences, or leaves out the second if they are too long together. Either may be empty."""
     if not first or not second:
         return first or second
-    return fitting(localized("{first} {second}", first=first, second=second), first)
+    return fitting(joined(first, second), first)
 
 
 def as_sentence(clause: str) -> LocalizedText:

@@ -13,12 +13,12 @@ from orrery.machinery.objects import (
     namespace_of,
     node_name_of,
     pod_is_active,
-    pod_is_ready,
     pod_phase,
     uid_of,
 )
 from orrery.machinery.resources import PODS, REPLICASETS, SERVICES, by_kind
 from orrery.run.facts.objects.stored import Objects, Stored, top_owner
+from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.wording import called, short
 
 OWNERS = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet", "Job")
@@ -28,8 +28,8 @@ MOST_FOLLOWED = 20  # workloads of one story
 class FollowedWorkload:
     """`document` is None once the workload is deleted. `refresh` reads it and its Pods again."""
 
-    def __init__(self, objects: Objects, stored: Stored) -> None:
-        self._objects, self._stored = objects, stored
+    def __init__(self, sources: StorySources, stored: Stored) -> None:
+        self._sources, self._objects, self._stored = sources, sources.objects, stored
         self.kind, self.uid = stored.resource.kind, uid_of(stored.document)
         self.name = called(stored.document) if self.kind == "Pod" else short(stored.name)
         self.address = f"pod:{self.uid}" if self.kind == "Pod" else f"object:{stored.id}"
@@ -62,7 +62,7 @@ class FollowedWorkload:
 
     @property
     def ready(self) -> list[Object]:
-        return [pod for pod in self.active if pod_is_ready(pod)]
+        return [pod for pod in self.active if self._sources.is_ready(pod)]
 
     @property
     def leaving(self) -> list[Object]:
@@ -103,8 +103,9 @@ class FollowedWorkload:
         return is_seen and len(self.ready) == len(self.active) == self.wanted
 
 
-def workloads_of(objects: Objects, pods: Iterable[Object]) -> list[FollowedWorkload]:
+def workloads_of(sources: StorySources, pods: Iterable[Object]) -> list[FollowedWorkload]:
     """Returns the top owners of some Pods, each once. A Pod without an owner stands for itself."""
+    objects = sources.objects
     owners: dict[str, Stored] = {}
     for pod in pods:
         owner = controller_of(pod)
@@ -115,7 +116,7 @@ def workloads_of(objects: Objects, pods: Iterable[Object]) -> list[FollowedWorkl
             found = top if top.resource.kind in OWNERS else stored
             owners.setdefault(found.id, found)
     followed = [each for each in owners.values() if each.resource.kind in (*OWNERS, "Pod")]
-    return [FollowedWorkload(objects, each) for each in followed[:MOST_FOLLOWED]]
+    return [FollowedWorkload(sources, each) for each in followed[:MOST_FOLLOWED]]
 
 
 def has_service(objects: Objects, namespace: str, labels: Mapping[str, str]) -> bool:

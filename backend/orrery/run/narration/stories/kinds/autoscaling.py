@@ -5,10 +5,10 @@ from orrery.controllers.autoscaling import reasons
 from orrery.controllers.common.reports import has_pods
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import Object, dig, labels_of, uid_of
-from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, by_kind
+from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS
 from orrery.run.facts.objects.stored import Stored
 from orrery.run.narration.stories.commands import PersonWrite
-from orrery.run.narration.stories.kinds.scaling import replicas_of
+from orrery.run.narration.stories.kinds.scaling import replicas_of, target_of
 from orrery.run.narration.stories.openings import CommandTeller
 from orrery.run.narration.stories.phrases import BLOCKED, OF_WORKLOAD, WAITING
 from orrery.run.narration.stories.sources import StorySources
@@ -23,12 +23,6 @@ _REASONS = (
     reasons.MetricsMissing, reasons.TargetUnusable, reasons.ScalingDisabled, reasons.ReplicasStabilized,
     reasons.ScalingSlowed, reasons.ReplicasLimited, reasons.MetricsFollowed,
 )
-
-
-def _target(sources: StorySources, autoscaler: Stored) -> Stored | None:
-    ref = dig(autoscaler.document, "spec", "scaleTargetRef", default={})
-    resource = by_kind(ref.get("apiVersion") or "apps/v1", ref.get("kind", ""))
-    return sources.objects.get(resource, autoscaler.namespace, ref.get("name", "")) if resource is not None else None
 
 
 def _is_load(sources: StorySources, workload: Stored) -> bool:
@@ -49,7 +43,7 @@ def _is_load(sources: StorySources, workload: Stored) -> bool:
 def _autoscaler(sources: StorySources, write: PersonWrite) -> Stored | None:
     if write.stored.resource is HORIZONTALPODAUTOSCALERS:
         is_new = not write.is_deletion and dig(write.before, "spec") != dig(write.after, "spec")
-        return write.stored if is_new and _target(sources, write.stored) else None
+        return write.stored if is_new and target_of(sources, write.stored) else None
     if write.kind not in ("Deployment", "Pod") or _clients(write.before) == _clients(
         None if write.is_deletion else write.after
     ):
@@ -57,7 +51,7 @@ def _autoscaler(sources: StorySources, write: PersonWrite) -> Stored | None:
     own = (
         each for each in sources.objects.all_of(HORIZONTALPODAUTOSCALERS) if each.namespace == write.stored.namespace
     )
-    found = next((each for each in own if (target := _target(sources, each)) and target.id != write.stored.id), None)
+    found = next((each for each in own if (target := target_of(sources, each)) and target.id != write.stored.id), None)
     return found if found is not None and _is_load(sources, write.stored) else None
 
 
@@ -77,9 +71,9 @@ class AutoscalingTeller(CommandTeller):
 
     def take(self, write: PersonWrite) -> None:
         autoscaler = _autoscaler(self.sources, write)
-        target = autoscaler and _target(self.sources, autoscaler)
+        target = autoscaler and target_of(self.sources, autoscaler)
         if not self.workloads and autoscaler is not None and target is not None:
-            self.follow([FollowedWorkload(self.sources.objects, target)])
+            self.follow([FollowedWorkload(self.sources, target)])
             self._autoscaler, self._replicas, self._changed_ns = (
                 autoscaler, self.workloads[0].wanted, self.sources.now_ns,
             )

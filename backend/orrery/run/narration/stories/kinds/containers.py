@@ -1,7 +1,7 @@
 """The program in a container crashes, hangs or leaks memory."""
 
 from orrery.kernel import SECOND, TraceEvent, localized
-from orrery.machinery.objects import Object, dig, pod_is_active, pod_is_ready, uid_of
+from orrery.machinery.objects import Object, dig, pod_is_active, uid_of
 from orrery.machinery.resources import PODS
 from orrery.node.events import ContainerChanged, ProbeResult
 from orrery.node.kubelet.reasons import RestartBackOff
@@ -37,7 +37,7 @@ class ContainerTeller(InjectionTeller):
         self._about = [f"pod:{self._uid}"]
         self._restarted_ns: int | None = None
         self._ready_ns = 0
-        self._owners = workloads_of(sources.objects, [pod])
+        self._owners = workloads_of(sources, [pod])
 
     @classmethod
     def accepts(cls, sources: StorySources, fault: ObservedFault) -> bool:
@@ -120,7 +120,7 @@ class ContainerTeller(InjectionTeller):
         lasts = self.fault.name != "crash-container" and inquiry.has_fault(
             pod, self._container, self.fault.name, now_ns
         )
-        self._ready_ns = (self._ready_ns or now_ns) if pod_is_ready(pod) else 0
+        self._ready_ns = (self._ready_ns or now_ns) if self.sources.is_ready(pod) else 0
         back_off = inquiry.report(pod, RestartBackOff)
         if back_off is not None and self.story.state == "running":
             self._back_off(back_off.reason)

@@ -19,8 +19,8 @@ _ON_ETCD = localized(
 )
 _CREATES = {
     "Deployment": localized(
-        "The Deployment controller creates a ReplicaSet, and its controller creates the {pods} that it lacks.",
-        "Deployment 컨트롤러가 ReplicaSet을 만들고, ReplicaSet 컨트롤러가 부족한 {pods}를 만듭니다.",
+        "The Deployment controller creates a ReplicaSet, whose controller asks the API server for {pods}.",
+        "Deployment 컨트롤러가 ReplicaSet을 만들고, ReplicaSet 컨트롤러가 API 서버에 {pods}를 요청합니다.",
     ),
     "StatefulSet": localized(
         "The StatefulSet wants {pods}. Its controller creates them with fixed names, numbered from 0.",
@@ -36,8 +36,8 @@ _CREATES = {
     ),
 }
 _COUNTS = localized(
-    "Its controller sees no Pod yet, so it creates the {pods} that it lacks.",
-    "컨트롤러가 {pods}를 원하는데 하나도 없어 새로 만듭니다.",
+    "Its controller sees no Pod yet, so it asks the API server for {pods}.",
+    "컨트롤러가 Pod가 하나도 없는 것을 보고 API 서버에 {pods}를 요청합니다.",
 )
 
 
@@ -163,13 +163,14 @@ def placed(pods: list[Object], count: int) -> StepText:
     first = next(node_name_of(pod) for pod in pods if node_name_of(pod))
     form = (
         localized(
-            "The scheduler picks {node}, where the kubelet starts the containers.",
-            "스케줄러가 {node}(을/를) 고르고, 그곳의 kubelet이 컨테이너를 시작합니다.",
+            "The scheduler picks {node}, and leaves it to the kubelet there to start the containers.",
+            "스케줄러가 {node}(을/를) 고르고, 컨테이너 실행은 그곳의 kubelet에 맡깁니다.",
         )
         if count == 1
         else localized(
-            "The scheduler picks a node for each Pod, starting with {node}, and the kubelets there start them.",
-            "스케줄러가 {node}부터 시작해 Pod마다 노드를 고르고, 각 노드의 kubelet이 실행합니다.",
+            "The scheduler picks a node for each Pod, starting with {node}, and leaves it to the kubelets to start "
+            "them.",
+            "스케줄러가 {node}부터 시작해 Pod마다 노드를 고르고, 실행은 각 노드의 kubelet에 맡깁니다.",
         )
     )
     sentence = form.filled({"node": short(first)})

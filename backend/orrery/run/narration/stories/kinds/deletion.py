@@ -36,9 +36,9 @@ class DeletionTeller(CommandTeller):
         pod = write.stored.document
         is_pod = write.kind == "Pod"
         found = (
-            workloads_of(self.sources.objects, [pod])
+            workloads_of(self.sources, [pod])
             if is_pod
-            else [FollowedWorkload(self.sources.objects, write.stored)]
+            else [FollowedWorkload(self.sources, write.stored)]
         )
         self._doomed |= dict.fromkeys(map(uid_of, [pod] if is_pod else found[0].pods))
         self._known |= dict.fromkeys(uid_of(one) for each in found for one in each.pods)
@@ -62,7 +62,7 @@ class DeletionTeller(CommandTeller):
         else:
             sentence = localized(
                 "The API server marks {subject} as Terminating, which tells the kubelet to stop it.",
-                "API 서버가 {subject}(을/를) Terminating으로 표시합니다. kubelet은 이를 보고 종료를 시작합니다.",
+                "API 서버가 {subject}(을/를) Terminating으로 표시합니다. kubelet에 종료하라는 신호입니다.",
                 subject=subject,
             )
             background = localized(

@@ -8,14 +8,14 @@ from orrery.machinery.resources import PODS
 from orrery.run.diagnosis.chains.following import chain_of
 from orrery.run.diagnosis.chains.nodes import budgets_of, refusal_of
 from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
-from orrery.run.narration.stories.obstacles import answer_of, obstacle_of
+from orrery.run.narration.stories.obstacles import StoryObstacle, answer_of, obstacle_of
 from orrery.run.narration.stories.openings import CommandTeller
 from orrery.run.narration.stories.phrases import BLOCKED, EVICTED, REFUSED
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
 from orrery.run.narration.stories.teller import CONFIRMS_NS
-from orrery.run.narration.stories.wording import as_sentence, both, called, fitting, names, pod_addresses, short
-from orrery.run.narration.stories.workload import can_move, nodes_of, workloads_of
+from orrery.run.narration.stories.wording import as_sentence, both, called, fitting, joined, names, pod_addresses, short
+from orrery.run.narration.stories.workload import FollowedWorkload, can_move, nodes_of, workloads_of
 
 GIVES_UP_NS = 3 * SECOND  # kubectl asks for its first eviction much sooner
 _DRAINED = localized("Drained", "드레인 완료")
@@ -37,7 +37,7 @@ class DrainTeller(CommandTeller):
         written = (each.before or {} for each in command.writes if each.kind == "Pod")
         self._pods = {uid_of(pod): pod for pod in (*written, *sources.pods_on(self._node)) if can_move(pod)}
         super().__init__(sources, story, command)
-        self.follow(workloads_of(sources.objects, self._pods.values()))
+        self.follow(workloads_of(sources, self._pods.values()))
         self._known = {uid_of(pod) for each in self.workloads for pod in each.pods}
 
     @classmethod
@@ -71,6 +71,13 @@ class DrainTeller(CommandTeller):
 
     def own_outages(self) -> tuple[str, ...]:
         return ("outage/eviction",) if self.story.has("refused") and self.story.state != "done" else ()
+
+    def stuck(self, workload: FollowedWorkload, obstacle: StoryObstacle) -> str:
+        sentence = super().stuck(workload, obstacle)
+        if any(uid_of(pod) in self._pods for pod in self.sources.pods_on(self._node)):
+            return sentence
+        drained = localized("{node} is drained.", "{node} 드레인은 끝났습니다.", node=short(self._node))
+        return fitting(joined(drained, sentence), sentence)
 
     def advance(self) -> None:
         left = [pod for pod in self.sources.pods_on(self._node) if uid_of(pod) in self._pods]

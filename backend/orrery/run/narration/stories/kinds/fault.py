@@ -29,7 +29,7 @@ class FaultTeller(InjectionTeller):
         self._host = fault.subject.partition("/")[0]
         self._was_ready = condition_is_true(sources.node(self._host) or {}, "Ready")
         pod = sources.objects.get(PODS, *fault.subject.split("/")[:2]) if fault.hits_container else None
-        self.follow(workloads_of(sources.objects, [pod.document] if pod is not None else []))
+        self.follow(workloads_of(sources, [pod.document] if pod is not None else []))
 
     def own_outages(self) -> tuple[str, ...]:
         return self._own

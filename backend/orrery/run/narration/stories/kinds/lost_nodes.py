@@ -8,6 +8,7 @@ from orrery.machinery.objects import (
     condition_is_true,
     controller_of,
     is_deleting,
+    node_name_of,
     pod_is_active,
     pod_is_ready,
     uid_of,
@@ -48,7 +49,7 @@ class LostNodesTeller(InjectionTeller):
         self._about = [f"host:{name}" for name in self._nodes]
         self._has_left = fault.name != _SHUTDOWN
         self._stalled_ns: int | None = None
-        self.follow(workloads_of(sources.objects, self._pods.values()))
+        self.follow(workloads_of(sources, self._pods.values()))
         self._known = {uid_of(pod) for each in self.workloads for pod in each.pods}
 
     @classmethod
@@ -299,7 +300,7 @@ class LostNodesTeller(InjectionTeller):
                 )
             self.story.tell(StepText("replaced", REPLACED, sentence, about=pod_addresses(new)))
         if ordered is not None and is_deleting(ordered):
-            if self.story.quiet_ns >= 5 * SECOND:
+            if self.story.quiet_ns >= 5 * SECOND and self.sources.node(node_name_of(ordered)) is not None:
                 self.story.block(
                     StepText(
                         "identity", BLOCKED,

@@ -30,7 +30,7 @@ class MachineTeller(CommandTeller):
         super().__init__(sources, story, command)
         self._reactions = StoryReactions(self)
         self._pods = {uid_of(pod): pod for pod in sources.pods_on(self._node) if can_move(pod)}
-        self.follow(workloads_of(sources.objects, self._pods.values()))
+        self.follow(workloads_of(sources, self._pods.values()))
 
     @classmethod
     def accepts(cls, sources: StorySources, command: PersonCommand) -> bool:

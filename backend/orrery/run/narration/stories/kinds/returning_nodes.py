@@ -2,7 +2,7 @@
 
 from orrery.controllers.common.reports import has_pods
 from orrery.kernel import SECOND, localized
-from orrery.machinery.objects import condition_is_true, is_deleting, pod_is_ready
+from orrery.machinery.objects import condition_is_true, is_deleting
 from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.obstacles import obstacle_of
 from orrery.run.narration.stories.openings import InjectionTeller
@@ -32,7 +32,7 @@ class ReturningNodesTeller(InjectionTeller):
         pods = sources.pods_on(*self._nodes)
         self._evicted = sum(map(is_deleting, pods))
         self._was_ready = all(condition_is_true(sources.node(name) or {}, "Ready") for name in self._nodes)
-        self.follow(workloads_of(sources.objects, [pod for pod in pods if can_move(pod) or is_deleting(pod)]))
+        self.follow(workloads_of(sources, [pod for pod in pods if can_move(pod) or is_deleting(pod)]))
 
     @classmethod
     def accepts(cls, sources: StorySources, fault: ObservedFault) -> bool:
@@ -64,7 +64,7 @@ class ReturningNodesTeller(InjectionTeller):
             )
         is_cleaning = leaving and self.story.quiet_ns < BOOTS_NS
         if self.story.quiet_ns >= SETTLES_NS and not is_cleaning and self.is_over() and self.has_recovered():
-            self._conclude(sum(map(pod_is_ready, kept)))
+            self._conclude(sum(map(self.sources.is_ready, kept)))
 
     def _opening(self) -> StepText:
         if any(name in self.fault.before.off for name in self._nodes):

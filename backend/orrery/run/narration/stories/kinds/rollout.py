@@ -4,7 +4,7 @@ from orrery.controllers.common.reports import has_pods
 from orrery.controllers.workloads import deployment_plan
 from orrery.controllers.workloads.reasons import RolloutPaused, UpdateOnDelete, UpdatePartitioned
 from orrery.kernel import localized
-from orrery.machinery.objects import Object, controller_of, dig, node_name_of, pod_is_ready, uid_of
+from orrery.machinery.objects import Object, controller_of, dig, node_name_of, uid_of
 from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.obstacles import StoryObstacle
 from orrery.run.narration.stories.openings import CommandTeller
@@ -16,6 +16,10 @@ from orrery.run.narration.stories.workload import FollowedWorkload
 from orrery.run.words.reasons import clause
 
 _ONE_BY_ONE = localized("One by one", "차례로 교체")
+_AT_ONCE = localized(
+    "Removing the other version's Pods stays within maxUnavailable, so they go without waiting for a new one.",
+    "다른 버전의 Pod를 내려도 maxUnavailable을 넘지 않으므로, 새 Pod를 기다리지 않고 모두 제거합니다.",
+)
 _UNCHANGEABLE = localized(
     "Running Pods are not edited. They are replaced by new ones from the new template.",
     "실행 중인 Pod는 수정되지 않고, 새 템플릿으로 만든 Pod로 교체됩니다.",
@@ -214,7 +218,7 @@ class RolloutTeller(CommandTeller):
             "{unavailable}개(maxUnavailable)입니다.", count=first.wanted, surge=surge, unavailable=unavailable,
         )
         started = [pod for pod in new if uid_of(pod) not in self._first]
-        ready = [pod for pod in started if pod_is_ready(pod)]
+        ready = [pod for pod in started if self.sources.is_ready(pod)]
         if started and not self.story.has("set"):
             self.story.tell(self._new_set(first, limits))
         elif not started and len(old) < self._old_count and len(new) >= first.wanted:
@@ -229,7 +233,11 @@ class RolloutTeller(CommandTeller):
                     about=[first.address],
                 )
             )
-        if ready and not self.story.has("first"):
+        if self.story.has("at-once"):
+            return
+        if self._old_count and not old and not ready and len(first.ready) < first.wanted:
+            self.story.tell(StepText("at-once", localized("Removed", "제거"), _AT_ONCE, limits, about=[first.address]))
+        elif ready and not self.story.has("first"):
             self.story.tell(_first_ready(first, ready[0]))
         elif ready and len(old) < self._old_count and first.wanted > 1:
             rule = (
@@ -311,7 +319,7 @@ class RolloutTeller(CommandTeller):
                 "DaemonSet 컨트롤러가 노드별로 Pod를 교체합니다. {wanted}개 중 {ready}개 완료.",
             )
         )
-        counts = {"ready": sum(map(pod_is_ready, new)), "wanted": first.wanted}
+        counts = {"ready": sum(map(self.sources.is_ready, new)), "wanted": first.wanted}
         self.story.tell(StepText("each", _ONE_BY_ONE, rule.filled(counts), about=[first.address]))
 
     def stuck(self, workload: FollowedWorkload, obstacle: StoryObstacle) -> str:
@@ -324,7 +332,7 @@ class RolloutTeller(CommandTeller):
                 "롤아웃이 아직 끝나지 못합니다. {cause}.",
                 cause=obstacle.cause,
             )
-        serving = sum(map(pod_is_ready, self._split(workload)[1]))
+        serving = sum(map(self.sources.is_ready, self._split(workload)[1]))
         return both(
             sentence,
             localized(

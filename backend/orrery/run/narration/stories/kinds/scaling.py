@@ -4,6 +4,8 @@ from orrery.controllers.common.reports import has_pods
 from orrery.controllers.workloads.reasons import TooManyPods
 from orrery.kernel import localized
 from orrery.machinery.objects import Object, dig, uid_of
+from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, by_kind
+from orrery.run.facts.objects.stored import Stored
 from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.kinds.creation import placed
 from orrery.run.narration.stories.openings import CommandTeller
@@ -13,6 +15,14 @@ from orrery.run.narration.stories.story import StepText
 from orrery.run.narration.stories.wording import as_sentence, both, pod_addresses
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
 from orrery.run.words.reasons.workloads import DELETED_FIRST
+
+_AUTOSCALED = localized("Its autoscaler may change that number again.", "오토스케일러가 이 수를 다시 바꿀 수 있습니다.")
+
+
+def target_of(sources: StorySources, autoscaler: Stored) -> Stored | None:
+    ref = dig(autoscaler.document, "spec", "scaleTargetRef", default={})
+    resource = by_kind(ref.get("apiVersion") or "apps/v1", ref.get("kind", ""))
+    return sources.objects.get(resource, autoscaler.namespace, ref.get("name", "")) if resource is not None else None
 
 
 def replicas_of(document: Object | None) -> int:
@@ -58,7 +68,11 @@ class ScalingTeller(CommandTeller):
         elif surplus > 0 and len(first.active) < len(self._before) and not self.story.has("counted"):
             self._shrink(first, surplus)
         if self.is_over() and not any(self._is_stopping(pod) for pod in first.leaving):
-            self.conclude_ready()
+            self.conclude_ready(remark=_AUTOSCALED if self._has_autoscaler() else "")
+
+    def _has_autoscaler(self) -> bool:
+        targets = (target_of(self.sources, each) for each in self.sources.objects.all_of(HORIZONTALPODAUTOSCALERS))
+        return any(each is not None and each.id == self.writes[0].stored.id for each in targets)
 
     def _is_stopping(self, pod: Object) -> bool:
         """Whether a deleted Pod will be gone soon, because its kubelet can confirm that."""
@@ -71,8 +85,9 @@ class ScalingTeller(CommandTeller):
                 StepText(
                     "counted", localized("Too few", "부족"),
                     localized(
-                        "The {kind} controller wants {wanted} and counts {found}, so it creates {missing} more.",
-                        "{wanted}가 필요한데 현재 {found}개여서 {kind} 컨트롤러가 {missing}개를 더 만듭니다.",
+                        "The {kind} controller wants {wanted} and counts {found}, so it asks the API server for "
+                        "{missing} more.",
+                        "{wanted}가 필요한데 현재 {found}개여서 {kind} 컨트롤러가 {missing}개를 더 요청합니다.",
                         kind=_counter(first), wanted=has_pods(first.wanted), found=len(self._before), missing=missing,
                     ),
                     about=[first.address, *pod_addresses(new)],
