@@ -1,5 +1,7 @@
 """Nothing moves the Overview's components, workers and Services, and every fault is drawn where it is."""
 
+import re
+
 import pytest
 
 pytestmark = [pytest.mark.integration, pytest.mark.needs_server("a site draws the same map")]
@@ -61,8 +63,11 @@ def test_nothing_moves_through_a_creation_a_crash_a_partition_and_a_drain(stage)
         assert stage.part("figure").bounding_box() == room
         stage.part("heal-all").click()
         stage.advance_until("it is back", lambda: worker.get_attribute("data-tone") == "plain", 5)
-    worker = stage.page.locator("[data-host=worker-2]")
-    stage.part("open-host:worker-2").click()
+    # kubectl does not drain a node with a Pod that no controller owns.
+    with_pods = stage.page.locator("[data-host^=worker]:has([data-pod])")
+    name = with_pods.filter(has_not_text=re.compile("nginx|guest")).first.get_attribute("data-host")
+    worker = stage.page.locator(f"[data-host={name}]")
+    stage.part(f"open-host:{name}").click()
     stage.part("menu-drain").click()
     stage.advance_until("it is drained", lambda: not worker.locator("[data-pod]").count())
     stage.expect(lambda: "cordoned" in worker.inner_text())

@@ -82,6 +82,7 @@ def test_a_click_while_holding_the_latest_step_plays_on_and_the_history_replays_
     stage.expect(lambda: "has power again" in stage.narration() and not stage.is_held())
     stage.keeps(lambda: "branch=" not in stage.page.url, "the click starts no branch")
     stage.page.reload()
+    stage.expect(stage.part("open-history").count)
     stage.part("open-history").click()
     stage.expect(lambda: stage.part("history-story").count() == 3 and "before any Pod was" in stage.shown("history"))
     stage.page.keyboard.press("p")
