@@ -375,6 +375,21 @@ def test_an_autoscaler_follows_the_load():
     assert cluster.transcript().endswith("Its autoscaler may change that number again.\ndone")
 
 
+@pytest.mark.parametrize(("seconds", "time", "ending"), [
+    (40, "40 s", "All Pods of web are ready.\ndone"), (900, "15 min", "is evicted after that.\nblocked"),
+])
+def test_a_new_taint_waits_for_the_pods_that_tolerate_it_for_a_while(seconds, time, ending):
+    cluster, web = plain(), workload("web", 3)
+    toleration = {"key": "repair", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": seconds}
+    web["spec"]["template"]["spec"]["tolerations"] = [toleration]
+    cluster.simulation.actions.apply([web])
+    cluster.wait(10)
+    cluster.run(f"kubectl taint node {cluster.node_of('web')} repair=now:NoExecute")
+    cluster.finish()
+    assert f"Waiting | web-xxxxx tolerates the taint for only {time}," in cluster.transcript()
+    assert cluster.transcript().endswith(ending)
+
+
 def test_anything_else_gets_a_general_story():
     cluster = shop()
     cluster.run("kubectl set selector -n shop service cart app=nothing")

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
+from orrery.controllers.nodes.reasons import EvictionAwaited
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import Object, dig, is_deleting
 from orrery.run.diagnosis.chains.following import chain_of
@@ -9,11 +10,23 @@ from orrery.run.diagnosis.remarks import with_remark
 from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
 from orrery.run.narration.stories.obstacles import answer_of
 from orrery.run.narration.stories.openings import CommandTeller
-from orrery.run.narration.stories.phrases import BLOCKED, CREATE, DELETE, DONE, IN_EFFECT, IS_GONE, STORED
+from orrery.run.narration.stories.phrases import BLOCKED, CREATE, DELETE, DONE, IN_EFFECT, IS_GONE, STORED, WAITING
 from orrery.run.narration.stories.reactions import SETTLES_NS, StoryReactions
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import LiveStory, StepText
-from orrery.run.narration.stories.wording import as_sentence, both, fitting, names, short
+from orrery.run.narration.stories.teller import PATIENCE_NS
+from orrery.run.narration.stories.wording import (
+    as_sentence,
+    both,
+    called,
+    duration,
+    fitting,
+    names,
+    pod_addresses,
+    short,
+)
+from orrery.run.narration.stories.workload import workloads_of
+from orrery.run.words import settings
 from orrery.run.words.names import cut
 
 CLEANS_UP_NS = 60 * SECOND
@@ -83,6 +96,7 @@ class ChangeTeller(CommandTeller):
 
     def advance(self) -> None:
         self._reactions.tell()
+        self._await_evictions()
         if (
             not self._reactions.are_over
             or self.sources.now_ns - self.command.last_ns < SETTLES_NS
@@ -97,6 +111,20 @@ class ChangeTeller(CommandTeller):
                 self.conclude(DONE, both(gone, self.recovery() or self._effect()))
         elif self.has_recovered():
             self._conclude(now.document)
+
+    def _await_evictions(self) -> None:
+        """Keeps the story open while Pods tolerate a new taint for a limited time. It does not wait for their
+        replacements, which may land on the same node for ever."""
+        inquiry, now_ns = self.sources.inquire(), self.sources.now_ns
+        for pod in self.sources.pods_on(*(each.stored.name for each in self.writes if each.kind == "Node")):
+            report = inquiry.report(pod, EvictionAwaited)
+            if report is None or not 0 <= report.reason.from_ns - self.story.began_ns <= SETTLES_NS:
+                continue
+            self.follow(workloads_of(self.sources, [pod]))
+            self._reactions.last_ns = now_ns
+            if self.story.quiet_ns >= SETTLES_NS and not self.story.has("toleration"):
+                is_soon = report.reason.due_ns - now_ns <= PATIENCE_NS
+                (self.story.tell if is_soon else self.story.block)(_tolerating(pod, report.reason))
 
     def _effect(self) -> str:
         if self.workloads and all(each.is_gone for each in self.workloads):
@@ -125,6 +153,16 @@ class ChangeTeller(CommandTeller):
             self.story.block(
                 StepText("held", BLOCKED, state or self.story.steps[0].text.sentence, background, "wait", about)
             )
+
+
+def _tolerating(pod: Object, reason: EvictionAwaited) -> StepText:
+    sentence = localized(
+        "{pod} tolerates the taint for only {time}, and is evicted after that.",
+        "{pod}(은/는) 이 테인트를 {time} 동안만 용인하며, 그 뒤에는 축출됩니다.",
+        pod=called(pod), time=duration(reason.toleration_s * SECOND),
+    )
+    setting = settings.toleration(reason.toleration_s)
+    return StepText("toleration", WAITING, sentence, setting, "wait", pod_addresses([pod]))
 
 
 def _meaning(write: PersonWrite) -> str:

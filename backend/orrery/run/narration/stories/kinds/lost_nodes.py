@@ -271,8 +271,8 @@ class LostNodesTeller(InjectionTeller):
         ordered = next((pod for pod in there if (controller_of(pod) or {}).get("kind") == "StatefulSet"), None)
         if not self._has_evicted and not new and self.story.quiet_ns >= CONFIRMS_NS and ordered is None:
             sentence = localized(
-                "The Pods on {name} have been deleted meanwhile, so nothing there needs replacing.",
-                "그사이 {name}의 Pod가 삭제되어 대체할 것이 없습니다.",
+                "After a later change, the Pods on {name} are no longer wanted, so nothing there needs replacing.",
+                "그사이 다른 변경으로 {name}의 Pod가 필요 없어져, 대체할 것이 없습니다.",
                 name=self._name,
             )
             if not self.tell_obstacle():
