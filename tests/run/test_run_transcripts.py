@@ -170,6 +170,18 @@ def test_a_rollback_removes_unavailable_pods_before_a_new_one_is_ready():
     """)
 
 
+def test_a_rollout_does_not_take_credit_for_an_old_pod_that_somebody_deletes():
+    cluster = plain()
+    cluster.run("kubectl create deployment web --image=nginx:1.27")
+    cluster.finish()
+    old = cluster.pod("web")["metadata"]["name"]
+    cluster.run("kubectl set image deployment/web nginx=nginx:missing")
+    cluster.finish()
+    cluster.run(f"kubectl delete pod {old}")
+    cluster.wait(5)
+    assert cluster.transcript(1).startswith("New image") and "Removed" not in cluster.transcript(1)
+
+
 def test_a_drain_says_that_it_is_over_although_a_replacement_does_not_fit():
     cluster = plain()
     cluster.simulation.actions.apply([workload("web", 3, container=THREE_CPU)])

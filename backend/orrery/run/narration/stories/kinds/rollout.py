@@ -235,7 +235,8 @@ class RolloutTeller(CommandTeller):
             )
         if self.story.has("at-once"):
             return
-        if self._old_count and not old and not ready and len(first.ready) < first.wanted:
+        is_scaled_down = not old and self._old_count > 0 and not self._wants_old_pods(first)
+        if is_scaled_down and not ready and len(first.ready) < first.wanted:
             self.story.tell(StepText("at-once", localized("Removed", "제거"), _AT_ONCE, limits, about=[first.address]))
         elif ready and not self.story.has("first"):
             self.story.tell(_first_ready(first, ready[0]))
@@ -258,6 +259,10 @@ class RolloutTeller(CommandTeller):
                 "all": str(self._old_count),
             }
             self.story.tell(StepText("each", _ONE_BY_ONE, rule.filled(counts), limits, about=[first.address]))
+
+    def _wants_old_pods(self, first: FollowedWorkload) -> bool:
+        current = uid_of(self._current_set(first) or {})
+        return any(dig(each, "spec", "replicas") for each in first.sets if uid_of(each) != current)
 
     def _new_set(self, first: FollowedWorkload, limits: str) -> StepText:
         if self._had_set:
