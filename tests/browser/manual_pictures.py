@@ -21,9 +21,12 @@ from orrery.cli.clips.encoding import FORMATS, check_ffmpeg, encode
 FOLDER = ROOT / "docs" / "pictures"
 # The file's name, with the scene and the number of its step; -1: the last.
 FRAMES = {"applications": ("network-policy", -1), "present": ("two-writers", 3)}
-SPEED, FPS, LONGEST_S = 2, 10, 90
+FPS, LONGEST_S, ENDING_S = 10, 90, 5
 CART_HOST = "[...document.querySelectorAll('[data-host]')].find((host) => host.innerText.includes('cart')).dataset.host"
-NARRATION = "document.querySelector('[data-testid=narration]').innerText"
+ETCD_LEADER = "document.querySelector('[data-thing=etcd]').dataset.component"
+ENDED_STORY = "document.querySelector('[data-ending=true]')?.dataset.story ?? ''"
+PRESENT = "dispatchEvent(new KeyboardEvent('keydown', {key: 'p'}))"
+POD = "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: 'nginx:1.27'}]}}"
 
 
 def save(page: Page, name: str) -> None:
@@ -89,8 +92,8 @@ def save_question(page: Page, server: LiveServer) -> None:
             return save(page, "question")
 
 
-def crash_frames(camera: Camera, server: LiveServer) -> Iterator[bytes]:
-    """One of the shop's workers crashes. The run's clock and the page's move together, at SPEED times the real rate."""
+def story_frames(camera: Camera, server: LiveServer) -> Iterator[bytes]:
+    """A Pod is created, etcd elects a leader, and a worker crashes. The run's clock and the page's move together."""
     received = {-1}
 
     def on_frame(event) -> None:
@@ -99,38 +102,47 @@ def crash_frames(camera: Camera, server: LiveServer) -> Iterator[bytes]:
 
     def film(seconds: int) -> Iterator[bytes]:
         for _ in range(seconds * FPS):
-            seq = server.move_clock(real_s=SPEED / FPS)["seq"]
+            seq = server.move_clock(real_s=1 / FPS)["seq"]
             camera.tab.wait_until(lambda seq=seq: max(received) >= seq)
-            camera.advance(1000 * SPEED / FPS)
+            camera.advance(1000 / FPS)
             yield camera.frame()
 
     camera.tab.listeners["Network.webSocketFrameReceived"] = on_frame
+    def film_story(path: str, request: dict[str, str]) -> Iterator[bytes]:
+        before = camera.run(ENDED_STORY)
+        assert server.post(path, request)[0] == 200
+        for _ in range(LONGEST_S):
+            yield from film(1)
+            if camera.run(ENDED_STORY) not in ("", before):
+                yield from film(ENDING_S)
+                return
+        raise SystemExit(f"The story of {request} did not end within {LONGEST_S} seconds of film.")
+
     server.move_clock(held=True)
     camera.open(f"{server.address}/?lang=en&theme=dark")
-    list(film(2))
+    list(film(1))
+    camera.run(PRESENT)
+    list(film(5))
     yield from film(2)
-    server.post("/api/fault", {"fault": "crash-host", "host": camera.run(CART_HOST)})
-    for _ in range(LONGEST_S):
-        yield from film(1)
-        if "came back" in camera.run(NARRATION):
-            yield from film(2)
-            yield from [camera.frame()] * 4 * FPS
-            return
-    raise SystemExit(f"The shop did not recover within {LONGEST_S} seconds of film.")
+    yield from film_story("/api/apply", {"text": POD})
+    yield from film_story("/api/fault", {"fault": "crash-process", "component": camera.run(ETCD_LEADER)})
+    assert server.post("/api/fault", {"fault": "heal-all"})[0] == 200
+    list(film(LONGEST_S // 3))
+    yield from film_story("/api/fault", {"fault": "crash-host", "host": camera.run(CART_HOST)})
 
 
-def save_crash(state: Path) -> None:
+def save_stories(state: Path) -> None:
     """Writes the README's animation."""
     check_ffmpeg(FORMATS[".gif"])
     server = LiveServer(state, "--demo", "--no-data")
     with closing(server), open_camera(browser_program()) as camera:
-        encode(crash_frames(camera, server), FPS, FOLDER / "crash.gif")
+        encode(story_frames(camera, server), FPS, FOLDER / "stories.gif")
 
 
 def main() -> int:
     FOLDER.mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory() as state:
-        save_crash(Path(state))
+        save_stories(Path(state))
     with tempfile.TemporaryDirectory() as state, chromium() as browser:
         save_shop(browser, Path(state))
         server = LiveServer(Path(state), "--no-data")

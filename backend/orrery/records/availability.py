@@ -34,6 +34,9 @@ class AvailabilityRecord(Model):
     is_erring: bool = False     # nothing is in the way that Orrery knows of, but requests fail
     is_assumed: bool = False    # its trouble comes only through calls that are assumed from a name
     is_missing: bool = False    # Pods call it, but it does not exist
+    answering: tuple[str, ...] = ()  # the uids of the first Pods that get its requests, and answer them
+    silent: tuple[str, ...] = ()     # and of those that get requests in vain
+    success: int | None = None  # the percentage of requests that can succeed; None: unknown
 
 
 class DowntimeRecord(Model):

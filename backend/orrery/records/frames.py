@@ -48,6 +48,7 @@ from orrery.records.scheduling import (
     SchedulerRecord,
 )
 from orrery.records.stories import FlowProgressRecord, StoryLineRecord, StoryRecord, WaitRecord
+from orrery.records.subjects import AutoscalerRecord, BudgetRecord, ReconciliationRecord, UsageRecord, VolumeRecord
 from orrery.records.time import BranchView, Pace, PlaybackSegment, RunInfo
 from orrery.records.workloads import LoadRecord, NodeRecord, ObjectRecord, PodRecord
 
@@ -80,6 +81,11 @@ Record = Annotated[
     | FlowProgressRecord
     | StoryLineRecord
     | WaitRecord
+    | ReconciliationRecord
+    | UsageRecord
+    | AutoscalerRecord
+    | BudgetRecord
+    | VolumeRecord
     | SceneRecord
     | TimerRecord
     | QuorumRecord

@@ -4,6 +4,7 @@ from typing import Literal
 
 from orrery.records.base import DisplayText, Model, Words
 from orrery.records.figures import Text, Tone
+from orrery.records.subjects import Reconciliation
 
 
 class StoryLine(Model):
@@ -33,6 +34,9 @@ class Story(Model):
 StepTone = Literal["plain", "ok", "wait", "bad"]
 # running: more steps follow. blocked: it waits for something that time alone does not bring. done: it has a result.
 StoryState = Literal["running", "blocked", "done"]
+StepActor = Literal["kubectl", "etcd", "kube-scheduler", "kube-controller-manager", "kubelet", "kube-proxy"]
+# What matters most about the workload of a step.
+StepTopic = Literal["", "replicas", "load", "budget"]
 
 
 class StepView(Model):
@@ -45,6 +49,9 @@ class StepView(Model):
     time_ns: int                # when it became known; the messages that lead to it may begin a little earlier
     from_ns: int
     to_ns: int | None           # None: it is still going on
+    actors: tuple[StepActor, ...] = ()  # the roles whose messages belong to it
+    topic: StepTopic = ""
+    decision: Reconciliation | None = None
 
 
 class StoryRecord(Model):

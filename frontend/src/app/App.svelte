@@ -181,7 +181,7 @@
       {#if presentation.on}<PresentControls />{/if}
       {#if faultPanel.cutting && route.view === 'stage'}{#await import('./faults/CutOverlay.svelte') then { default: CutOverlay }}<CutOverlay />{/await}{/if}
     </div>
-    {#if !notesInHead}<div class="notes flex" class:floating={route.isCluster} class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
+    {#if !notesInHead}<div class="notes flex" class:floating={route.isCluster} class:at-start={route.view === 'overview' && store.tellsStories} class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
     {#if presentation.on && route.isCluster && mayHaveLanes()}
       {#if lanes.areOpen}{#await import('./availability/ServiceLanes.svelte') then { default: ServiceLanes }}<div class="pad-4-8"><ServiceLanes /></div>{/await}
       {:else}<div class="summary relative">{#await import('./availability/SummaryLane.svelte') then { default: SummaryLane }}<SummaryLane />{/await}</div>{/if}
@@ -265,6 +265,11 @@
     z-index: 10;
     inset: 0 0 auto auto;
     padding-block: 0;
+  }
+
+  /* The other corner of the map has a controller's decision. */
+  .at-start {
+    inset: 0 auto auto 0;
   }
 
   .two {

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 110d6f2c86098bc7d5aba4cd31d4c53b273e2d00f57948dfdc164be5e1e0b8ec
+// schema sha256 e176774f24738259c551557c820bf20c8e6a4580f8d4f31ade8d35d495c3c213
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -386,12 +386,30 @@ export interface AttemptReportRequest {
   takes: boolean;
 }
 /**
+ * A HorizontalPodAutoscaler with its first metric.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "AutoscalerRecord".
+ */
+export interface AutoscalerRecord {
+  address: string;
+  id: string;
+  least: number;
+  metric: string;
+  most: number;
+  target: string;
+  type: "autoscaler";
+  value: string;
+  workload: string;
+}
+/**
  * A Service that has a selector, or that Pods call.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "AvailabilityRecord".
  */
 export interface AvailabilityRecord {
+  answering: string[];
   because: string;
   created_ns: number;
   endpoints: number;
@@ -403,7 +421,9 @@ export interface AvailabilityRecord {
   is_unreachable: boolean;
   needs: string[];
   service: string;
+  silent: string[];
   state: "up" | "partly" | "down" | "failing";
+  success: number | null;
   type: "availability";
   working: number;
 }
@@ -604,6 +624,11 @@ export interface RecordChange {
         | FlowProgressRecord
         | StoryLineRecord
         | WaitRecord
+        | ReconciliationRecord
+        | UsageRecord
+        | AutoscalerRecord
+        | BudgetRecord
+        | VolumeRecord
         | SceneRecord
         | TimerRecord
         | QuorumRecord
@@ -1406,13 +1431,28 @@ export interface StoryRecord {
  */
 export interface StepView {
   about: string[];
+  actors: ("kubectl" | "etcd" | "kube-scheduler" | "kube-controller-manager" | "kubelet" | "kube-proxy")[];
   background: Words | string;
+  decision: Reconciliation | null;
   from_ns: number;
   sentence: Words | string;
   time_ns: number;
   title: Words | string;
   to_ns: number | null;
   tone: "plain" | "ok" | "wait" | "bad";
+  topic: "" | "replicas" | "load" | "budget";
+}
+/**
+ * A controller's decision in three short phrases.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Reconciliation".
+ */
+export interface Reconciliation {
+  controller: Words | string;
+  does: Words | string;
+  sees: Words | string;
+  wants: Words | string;
 }
 /**
  * Tells the page that a flow has new causal facts, so that answers about them may have changed.
@@ -1475,6 +1515,71 @@ export interface WaitRecord {
   kind: "not-ready" | "eviction" | "collection" | "restart";
   setting: Words | string;
   type: "wait";
+}
+/**
+ * What a controller has last decided about a thing, for as long as it stands behind that.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ReconciliationRecord".
+ */
+export interface ReconciliationRecord {
+  decision: Reconciliation;
+  id: string;
+  type: "reconciliation";
+}
+/**
+ * What the containers of a Pod really use together.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "UsageRecord".
+ */
+export interface UsageRecord {
+  cpu: ResourceUse | null;
+  id: string;
+  is_killed: boolean;
+  memory: ResourceUse;
+  type: "usage";
+}
+/**
+ * CPU in thousandths of a core, or memory in MiB. A request or a limit of 0 is not set.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ResourceUse".
+ */
+export interface ResourceUse {
+  limit: number;
+  request: number;
+  used: number;
+}
+/**
+ * A PodDisruptionBudget.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "BudgetRecord".
+ */
+export interface BudgetRecord {
+  address: string;
+  allowed: number;
+  healthy: number;
+  id: string;
+  name: string;
+  needed: number;
+  pods: string[];
+  refused: string[];
+  type: "budget";
+}
+/**
+ * Where the volume of a claim is. The claim itself has an `AppRecord`.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "VolumeRecord".
+ */
+export interface VolumeRecord {
+  attached: string[];
+  attaching: string[];
+  id: string;
+  places: string[];
+  type: "volume";
 }
 /**
  * The scene that is being played.
@@ -4743,6 +4848,11 @@ export interface RecordSnapshot {
     | FlowProgressRecord
     | StoryLineRecord
     | WaitRecord
+    | ReconciliationRecord
+    | UsageRecord
+    | AutoscalerRecord
+    | BudgetRecord
+    | VolumeRecord
     | SceneRecord
     | TimerRecord
     | QuorumRecord

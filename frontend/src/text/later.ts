@@ -9,6 +9,7 @@ import { inside } from './en/inside';
 import { legacy } from './en/legacy';
 import { objects } from './en/objects';
 import { rights } from './en/rights';
+import { subject } from './en/subject';
 import { ko } from './ko';
 import { charts as chartsInKorean } from './ko/charts';
 import { check as checkInKorean } from './ko/check';
@@ -19,8 +20,20 @@ import { inside as insideInKorean } from './ko/inside';
 import { legacy as legacyInKorean } from './ko/legacy';
 import { objects as objectsInKorean } from './ko/objects';
 import { rights as rightsInKorean } from './ko/rights';
+import { subject as subjectInKorean } from './ko/subject';
 
-const english = { ...charts, ...check, ...clip, ...events, ...explain, ...inside, ...legacy, ...objects, ...rights };
+const english = {
+  ...charts,
+  ...check,
+  ...clip,
+  ...events,
+  ...explain,
+  ...inside,
+  ...legacy,
+  ...objects,
+  ...rights,
+  ...subject,
+};
 const korean: Record<keyof typeof english, string> = {
   ...chartsInKorean,
   ...checkInKorean,
@@ -31,6 +44,7 @@ const korean: Record<keyof typeof english, string> = {
   ...legacyInKorean,
   ...objectsInKorean,
   ...rightsInKorean,
+  ...subjectInKorean,
 };
 Object.assign(en, english);
 Object.assign(ko, korean);

@@ -73,6 +73,10 @@ from orrery.run.narration.flows.progress import FlowProgress
 from orrery.run.narration.moments import Moments
 from orrery.run.narration.stories.following import Stories
 from orrery.run.narration.stories.sources import StorySources
+from orrery.run.narration.subjects.policies import WorkloadPolicies
+from orrery.run.narration.subjects.reconciliations import Reconciliations
+from orrery.run.narration.subjects.usage import PodUsage
+from orrery.run.narration.subjects.volumes import VolumePlaces
 from orrery.run.narration.summaries.consequences import Consequences
 from orrery.run.narration.summaries.problems import Problems
 from orrery.run.narration.why.answers import WhyStories
@@ -142,6 +146,10 @@ class Projections:
         stuck = self._add(StuckObjects, cluster, self.objects, faults, plane, self.causal.log, held, self.inquire)
         self._add(Problems, store, self.availability, self.outages, stuck)
         self.waits = self._add(RunningWaits, store, cluster, self.objects, self.reports, silences)
+        self._add(Reconciliations, store, self.reports, silences, self.waits)
+        self._add(PodUsage, store, cluster, self.objects)
+        self._add(WorkloadPolicies, store, self.objects, self.reports, self.inquire)
+        self._add(VolumePlaces, store, self.objects)
         self.pending_work = self._add(PendingWork, self.objects, self.consensus, plane)
         sources = StorySources(
             cluster, self.objects, self.causal.log, self.moments, self.inquire, self.reports, self.availability,

@@ -3,7 +3,8 @@
   import { type Click, clicks, isStep } from '../../actions/menus/click.svelte';
   import Icon from '../../parts/Icon.svelte';
   import IconButton from '../../parts/IconButton.svelte';
-  import { placedAt, returningFocus } from '../../parts/placing';
+  import { dockedAt, placedAt, returningFocus } from '../../parts/placing';
+  import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import ActionForm from './ActionForm.svelte';
@@ -28,6 +29,17 @@
   let printed = $state<HTMLElement>();
   let isTouched = $state(false);
   let isSlow = $state(false);
+  const storyBefore = store.story?.whole.id;
+  /** Once its story is on the map, it shrinks to one line above the control plane, until somebody clicks it. */
+  const isDocked = $derived(
+    route.view === 'overview' &&
+      store.tellsStories &&
+      store.story?.whole.id !== storyBefore &&
+      !isAsking &&
+      !isReport &&
+      !isTouched &&
+      click.state !== 'failed',
+  );
   const close = () => clicks.shown === click && (clicks.shown = null);
 
   function after(ms: number, act: () => unknown): () => void {
@@ -39,11 +51,13 @@
     click.state === 'done' && !isReport && !isTouched ? after(hint ? 2 * STAYS_MS : STAYS_MS, close) : undefined,
   );
   $effect(() => (click.state === 'running' ? after(SLOW_MS, () => (isSlow = true)) : void (isSlow = false)));
-  $effect(() => (isReport ? printed?.focus() : void (output && printed?.scrollTo(0, printed.scrollHeight))));
+  $effect(() =>
+    isReport ? printed?.focus() : void (output && [isDocked, printed?.scrollTo(0, printed.scrollHeight)]),
+  );
 
   function press({ target }: PointerEvent): void {
     if (!popup.contains(target as Node)) close();
-    else if (!isAsking) isTouched = true;
+    else if (!isAsking && !(isDocked && (target as Element).closest('button'))) isTouched = true;
   }
 
   function keys(event: KeyboardEvent): void {
@@ -58,28 +72,33 @@
 <div
   class="popup at-click gap-6"
   class:wide={isWide}
+  class:docked={isDocked}
   role="dialog"
   aria-label={label}
   data-testid="click"
   data-state={click.state}
   bind:this={popup}
   {@attach returningFocus}
-  {@attach placedAt(click.at)}
+  {@attach isDocked ? dockedAt('main [data-testid=figure]') : placedAt(click.at)}
 >
   <div class="head aligned gap-8">
     <Icon name={SIGNS[click.state][0]} size={1.1} tone={SIGNS[click.state][1]} />
-    <b class="clip grow weight-650">{[label, command?.of.split('/').slice(1).at(-1)].filter(Boolean).join(' · ')}</b>
+    <b class="clip grow weight-650" class:sr={isDocked && line}>
+      {[label, command?.of.split('/').slice(1).at(-1)].filter(Boolean).join(' · ')}
+    </b>
     {#if isSlow && click.progress}<button class="button small" data-testid="click-stop" onclick={() => click.stop()}>
         {t('act.stop')}
       </button>{/if}
     <IconButton icon="cross" size={0.9} label={t('inspect.close')} onclick={close} />
   </div>
-  {#if command && hint && (isAsking || (!command.form && click.state !== 'failed'))}<p class="muted">{hint}</p>{/if}
+  {#if command && hint && !isDocked && (isAsking || (!command.form && click.state !== 'failed'))}<p class="muted">
+      {hint}
+    </p>{/if}
   {#if command?.form}<div hidden={!isAsking}>
       <ActionForm {command} onsubmit={(values) => click.start(values)} />
     </div>{/if}
-  {#if line && !isAsking}<CommandLine {line} />{/if}
-  <div class="grid gap-6 one-column" aria-live="polite">
+  {#if line && !isAsking}<CommandLine {line} isBrief={isDocked} />{/if}
+  <div class="results grid gap-6 one-column" aria-live="polite">
     {#if click.error}<p class="notice red" data-testid="click-output">{click.error}</p>
     {:else if output}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -91,7 +110,9 @@
         bind:this={printed}>{output}</pre>
     {/if}
     {#if click.progress?.path.length}<RequestPath path={click.progress.path} />{/if}
-    {#if click.state === 'running' && store.pace.paused && store.live}<p class="muted">{t('act.paused')}</p>{/if}
+    {#if click.state === 'running' && store.pace.paused && store.live && !isDocked}<p class="muted">
+        {t('act.paused')}
+      </p>{/if}
   </div>
 </div>
 
@@ -110,6 +131,44 @@
 
   pre.text-red {
     max-height: 13em;
+  }
+
+  .popup.docked {
+    display: flex;
+    align-items: center;
+    width: auto;
+    min-width: 0;
+    max-width: var(--room);
+    height: 1.9rem;
+    padding: 0 0 0 var(--space-6);
+    overflow: hidden;
+    font-size: var(--text-16);
+  }
+
+  .docked > .head {
+    display: contents;
+  }
+
+  .docked :global(button) {
+    flex: none;
+    order: 1;
+    height: 1.7rem;
+    min-height: 0;
+  }
+
+  .docked > .results {
+    flex: 0 1 auto;
+    min-width: 0;
+  }
+
+  .docked :global(code) {
+    white-space: nowrap;
+  }
+
+  .docked pre {
+    max-height: 1.3em;
+    scrollbar-width: none;
+    white-space: pre;
   }
 
   .popup.wide {

@@ -8,6 +8,7 @@
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
+  import { toolsAreInStrip } from '../presenterTools';
   import { isHeld, playOrPause } from '../transport';
 
   const PANELS = [
@@ -18,7 +19,7 @@
   const steps = $derived(story?.whole.steps.slice(0, story.index + 1) ?? []);
   let list = $state<HTMLElement>();
   let width = $state(0);
-  /** So many of the first steps show only their number, because the titles do not all fit. */
+  /** So many of the first steps show only their number, because the titles do not all fit. Beyond that, the first are left out. */
   let numbered = $state(0);
 
   $effect.pre(() => {
@@ -27,12 +28,18 @@
   });
   $effect(() => {
     void [story?.whole.id, width, settings.language];
-    if (list && numbered < steps.length - 1 && list.scrollWidth > list.clientWidth + 1) numbered += 1;
+    if (list && numbered < 2 * (steps.length - 1) && list.scrollWidth > list.clientWidth + 1) numbered += 1;
   });
 </script>
 
 {#if story}
-  <div class="aligned gap-6" data-testid="story-strip" data-story={story.whole.id} data-ending={story.isEnding}>
+  <div
+    class="aligned gap-6"
+    class:shared={toolsAreInStrip()}
+    data-testid="story-strip"
+    data-story={story.whole.id}
+    data-ending={story.isEnding}
+  >
     <button
       class="button square"
       aria-label={t('story.previous')}
@@ -71,7 +78,7 @@
     >
       {#each steps as step, index (index)}
         {@const isShown = index === story.index}
-        {#if isShown || !settings.phone}
+        {#if isShown || (!settings.phone && index >= numbered - (steps.length - 1))}
           <li class:rigid={!settings.phone} class="flex min-w-0">
             <button
               class="button step min-w-0"
@@ -93,7 +100,7 @@
     {#each PANELS as { kind, word, icon } (kind)}
       {@const isOpen = route.choice?.kind === kind}
       {@const toggle = () => route.choose(isOpen ? null : { kind, id: 'all' })}
-      {#if settings.phone}
+      {#if settings.phone || toolsAreInStrip()}
         <IconButton {icon} label={t(word)} aria-pressed={isOpen} data-testid="open-{kind}" onclick={toggle} />
       {:else}
         <button class="button rigid" aria-pressed={isOpen} data-testid="open-{kind}" onclick={toggle}>{t(word)}</button>
@@ -109,6 +116,10 @@
 
   :global(.presenting) div {
     font-size: var(--text-18);
+  }
+
+  .shared {
+    padding-right: 32.5rem;
   }
 
   .square {

@@ -52,6 +52,7 @@ export const pictures = {
   'overview.link.lossy.brief': 'lossy link',
   'overview.cpu': 'CPU',
   'overview.memory': 'Mem',
+  'overview.bar': '{resource} requested',
   'overview.cpu.free': '{amount} free',
   'overview.memory.free': '{amount}Gi free',
   'overview.requested': '{resource} requested: {shares}',

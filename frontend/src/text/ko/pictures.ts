@@ -52,6 +52,7 @@ export const pictures = {
   'overview.link.lossy.brief': '링크 손실',
   'overview.cpu': 'CPU',
   'overview.memory': '메모리',
+  'overview.bar': '{resource} 요청량',
   'overview.cpu.free': '{amount} 남음',
   'overview.memory.free': '{amount}Gi 남음',
   'overview.requested': '{resource} 요청량: {shares}',

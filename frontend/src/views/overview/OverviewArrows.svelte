@@ -15,6 +15,7 @@
   const FADES_MS = 600;
   const map = useMap();
   const { plan } = $derived(map);
+  const fading = () => ({ duration: reducedMotion() ? 0 : FADES_MS });
   const keyOf = ({ arrow }: Exchange) => `${arrow.source}>${arrow.target}`;
   const coursesOf = (ends: Exchange['ends']) =>
     ends.flatMap(([source, target]) => courseOf(source, target, plan) ?? []);
@@ -22,7 +23,10 @@
   const exchanges = $derived(
     map.played.exchanges
       .filter(({ ends }) => coursesOf(ends).length > 0)
-      .map((each, at) => ({ ...each, arrow: { ...each.arrow, number: at + 1 } })),
+      .map((each, at, all) => ({
+        ...each,
+        arrow: { ...each.arrow, number: all.length === 1 && map.focus && !plan.isUpright ? 0 : at + 1 },
+      })),
   );
 
   function labelOf({ labels }: Exchange, { room, isTall }: Course): string {
@@ -45,16 +49,18 @@
 </script>
 
 {#if !traces.areFaded}
-  <div out:fade={{ duration: reducedMotion() ? 0 : FADES_MS }}>
+  <div out:fade={fading()}>
     <svg class="fig-lines overlay" aria-hidden="true">
       {#each exchanges as each (keyOf(each))}
-        {#each coursesOf(each.lost) as { points }, at (at)}
-          <ArrowLine arrow={{ ...each.arrow, tone: 'bad', refused: true }} points={inPixels(points, plan.em)} />
-        {/each}
-        {#each coursesOf(each.ends) as { points }, at (at)}<ArrowLine
-            arrow={each.arrow}
-            points={inPixels(points, plan.em)}
-          />{/each}
+        <g out:fade={fading()}>
+          {#each coursesOf(each.lost) as { points }, at (at)}
+            <ArrowLine arrow={{ ...each.arrow, tone: 'bad', refused: true }} points={inPixels(points, plan.em)} />
+          {/each}
+          {#each coursesOf(each.ends) as { points }, at (at)}<ArrowLine
+              arrow={each.arrow}
+              points={inPixels(points, plan.em)}
+            />{/each}
+        </g>
       {/each}
     </svg>
     {#each exchanges as each (keyOf(each))}

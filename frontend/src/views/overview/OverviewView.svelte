@@ -5,6 +5,7 @@
   import { Fit, provideFit } from '../../pictures/figure/fit.svelte';
   import { glide, remember } from '../../pictures/figure/moving';
   import { player } from '../../player/player.svelte';
+  import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import './map.css';
@@ -36,6 +37,11 @@
   $effect(() => {
     const timer = setTimeout(() => (isIdle = true), IDLE_MS);
     return () => clearTimeout(timer);
+  });
+
+  $effect(() => {
+    if (!map.isLesson && !map.parts && (isIdle || store.story || route.choice))
+      void import('./subject/parts').then((parts) => (map.parts = parts));
   });
 
   // Things come from their places in the previous picture, and a Pod moves to its node.
@@ -72,6 +78,7 @@
         class:lesson={map.isLesson}
         style:height="{plan.height}em"
         data-testid="overview"
+        class:telling={map.focus?.isStory}
         data-level={plan.inside.level}
         bind:this={root}
       >
@@ -85,6 +92,10 @@
         {/each}
         {#if plan.services.h > 0}<ServiceRow />{/if}
         {#if !task}<Wires /><OverviewArrows />{/if}
+        {#if map.parts && !map.isLesson}
+          {#if map.focus}<map.parts.Subject focus={map.focus} />{/if}
+          <map.parts.Labels />
+        {/if}
         {#if !task && (isIdle || store.table('moment').size > 0)}
           {#await import('./animation/Animation.svelte') then { default: Animation }}<Animation />{/await}
         {/if}

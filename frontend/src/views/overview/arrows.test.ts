@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { story } from '../../model/stories.fixture';
 import type { HopRecord } from '../../wire';
-import { exchangesOf } from './arrows';
+import { exchangesOf, hopsOfStep } from './arrows';
 
 const hop = (source: string, target: string, label: string, event: number, count = 1) =>
   ({ source, target, label, event, count, protocol: 'api', failed: false, last_ns: event }) as HopRecord;
@@ -67,4 +68,17 @@ it('crosses out only the messages that were lost', () => {
   ]);
   const [alone] = exchangesOf([watch('worker-2', 2, true)]);
   expect([alone!.arrow.refused, alone!.ends.length, alone!.lost]).toEqual([true, 1, []]);
+});
+
+it('gives a step only the messages that its actors have sent since the step before', () => {
+  const whole = story(7, [10, 20, 30]);
+  const hops = [
+    hop('kubectl', 'kube-apiserver', 'create Pod', 11),
+    hop('kube-apiserver', 'kube-scheduler', 'watch: Pod', 12),
+    hop('kube-scheduler', 'kube-apiserver', 'bind Pod', 25, 3),
+    hop('kube-apiserver', 'worker-1/kubelet', 'watch: Pod', 26),
+  ].map((each) => ({ ...each, flow: 7 }));
+  const shown = { whole, index: 2, step: whole.steps[2]!, isEnding: false, explains: [] };
+  const found = hopsOfStep([...hops, { ...hops[2]!, flow: 8 }], shown, ['kube-scheduler']);
+  expect(found.map(({ label, count }) => [label, count])).toEqual([['bind Pod', 1]]);
 });

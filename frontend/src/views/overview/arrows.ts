@@ -3,6 +3,7 @@ import { arrow } from '../../pictures/figure/make';
 import type { Tone } from '../../pictures/figure/tones';
 import { groupBy } from '../../model/groupBy';
 import { PROTOCOLS } from '../../parts/protocols';
+import type { ShownStory } from '../../state/shownStory';
 import { localize } from '../../text/index.svelte';
 import type { Arrow, HopRecord } from '../../wire';
 import { API } from './layout/plane';
@@ -21,6 +22,7 @@ export interface Exchange {
 
 const WORKERS = 'workers';
 const MOST_LABELS = 2;
+const LEADS_NS = 2e9;
 const sideOf = (role: string, other: string) =>
   !role.includes('/')
     ? role
@@ -60,6 +62,20 @@ function withoutEndpoints(hops: readonly HopRecord[]): readonly HopRecord[] {
       (source.endsWith('manager') && localize(label).includes('Pod')),
   );
   return isPlaced ? hops.filter(({ label }) => !localize(label).includes('Endpoint')) : hops;
+}
+
+/**
+ * The messages of a step: those of its actors since the step before it, and at most a little older than itself. A step
+ * that is blocked keeps older attempts. An earlier step may have sent the same kind, so they have no counts.
+ */
+export function hopsOfStep(hops: readonly HopRecord[], story: ShownStory, actors: readonly string[]): HopRecord[] {
+  const { whole, step, index } = story;
+  const afterNs =
+    index === 0 || step.tone === 'bad' ? 0 : Math.max(whole.steps[index - 1]!.time_ns, step.from_ns - LEADS_NS);
+  return hops
+    .filter(({ flow, last_ns }) => whole.flows.includes(flow) && last_ns >= afterNs)
+    .filter(({ source, target }) => actors.includes(source) || actors.includes(target))
+    .map((hop) => ({ ...hop, count: 1 }));
 }
 
 export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecord[] = hops): Exchange[] {

@@ -14,11 +14,14 @@ import { detailsOf, widthOfCard } from './details';
 import type { Plan } from './layout/courses';
 import { ALL_DETAILS, type Details, heightFor, insideForStep, insideOf } from './layout/inside';
 import { layoutOf, type Shape } from './layout/layout';
-import { CLOUD } from './layout/plane';
+import { API, CLOUD } from './layout/plane';
 import { rect, scaled, within } from './layout/rects';
 import { type Form, formsOf, MOST_SEATS, NOBODY, seatingOf, slotRect, slotsOf } from './layout/seats';
 import { workersOnly } from './layout/workersOnly';
 import { memoryOf } from './memory';
+import { rowOf } from './services/row';
+import type { Focus } from './subject/focus';
+import type * as SubjectParts from './subject/parts';
 import { Subjects } from './subjects';
 import { detailsOfTask, type Task, taskBox } from './task';
 import { machinesOf } from './troubles';
@@ -56,7 +59,15 @@ export class ClusterMap {
   task = $state.raw<Task>();
   private readonly marks = steady(() => player.focus?.marks ?? []);
   readonly subjects = $derived(new Subjects(this.marks()));
-  readonly played = new Played(() => (this.task ? null : this.subjects));
+  /** The code that draws a subject, once it is loaded. */
+  parts = $state.raw<typeof SubjectParts>();
+  private readonly currentFocus = $derived(this.parts?.currentFocus());
+  /** What a story or the selection is about. Lessons have their `subjects` instead. */
+  readonly focus: Focus | null = $derived.by(() => (this.shape().hasServices ? (this.currentFocus?.() ?? null) : null));
+  readonly played: Played = new Played(
+    () => (this.task ? null : this.subjects),
+    () => this.focus,
+  );
   readonly isLesson = $derived(player.on || this.isChapter || !!this.task);
   /** A lesson builds the picture up. What is left out keeps its place. */
   readonly builds = $derived(this.subjects.marks.includes('part:only'));
@@ -142,6 +153,7 @@ export class ClusterMap {
   /** Of the Pods without a node, and of the others. */
   private readonly forms = $derived.by(() => {
     const [{ task }, { card }, fewest] = [this, this.details(), this.isLesson ? 1 : 2];
+    const { pods, cardLines } = this.plan.inside;
     const waiting = task ? (this.podsOn.get('') ?? []).map((pod) => widthOfCard(taskBox(pod, task))) : [card];
     return [
       formsOf(
@@ -149,7 +161,7 @@ export class ClusterMap {
         Math.max(ALL_DETAILS.card, Math.min(Math.max(...waiting), this.layout.queue.w / waiting.length - 0.2)),
         fewest,
       ),
-      formsOf(this.plan.inside.pods, card, fewest, this.plan.inside.cardLines),
+      formsOf(pods, card, fewest, cardLines).map((form) => ({ ...form, bottom: pods.h })),
     ];
   });
   private readonly seats = $derived(
@@ -160,6 +172,8 @@ export class ClusterMap {
     const present = applicationsByAge([...this.pods, ...this.ghosts], all('app'));
     return (memory.applications = slotsOf(memory.applications, present));
   });
+
+  readonly serviceRow = steady(() => rowOf(this.layout, this.memory, this.pods, store));
 
   readonly ownWords = $derived(ownWordsOf(this.applications()));
   readonly initials = $derived(initialsOf(this.applications()));
@@ -200,6 +214,12 @@ export class ClusterMap {
 
   paintOf(application: string): string {
     return paintAt(this.applications().indexOf(application));
+  }
+
+  /** Whether the step of a story is about other roles than this one. */
+  isAside(role: string): boolean {
+    const isOnTheWay = role === API && this.played.exchanges.length > 0;
+    return !!this.focus?.isStory && !this.focus.roles.includes(role) && !isOnTheWay;
   }
 
   isLeftOut(role: string): boolean {

@@ -2,7 +2,7 @@
 import type { Seating } from './layout/seats';
 import type { Link } from './services/chain';
 
-class Memory {
+export class Memory {
   /** By worker. A deleted Node no longer says which zone its machine is in. */
   readonly zones = new Map<string, string>();
   /** By worker; "": the Pods without one. `room`: the space for which it was made. */

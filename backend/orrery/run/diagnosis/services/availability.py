@@ -4,6 +4,7 @@ The state needs no requests (`reach`), but failed ones count too. Some things ch
 its port, a daemon hears of an object. So the next message after a set time makes it look again.
 """
 
+import math
 from collections import OrderedDict, deque
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, field
@@ -21,12 +22,15 @@ from orrery.run.facts.handlers import Handlers
 from orrery.run.facts.objects.stored import Objects
 from orrery.run.facts.reach.endpoints import ListedEndpoint
 from orrery.run.facts.reach.services import ServiceReach
+from orrery.run.facts.reach.shares import answered_share, receivers_of
 from orrery.run.facts.reach.standing import Standing, has_trouble, standings
 from orrery.run.facts.traffic.ways import FailedRequest, Traffic
 from orrery.run.record_store import RecordStore
 
 DOWNTIMES_KEPT = 400  # of those that are over
+MOST_RECEIVERS = 40  # Pods of one Service that answer, and as many that do not
 RECENT_KEPT = 8  # of one Service, for requests that fail late
+DEEPEST_CALL = 4  # through more Services in trouble, the share of successful requests is left unknown
 SETTLES_NS = 20 * MILLISECOND  # until the daemons on the nodes have heard of a change
 LOOK_NS = SECOND
 MOST_LOOKED_AT = 4  # Services in trouble at each look, beside one other
@@ -175,6 +179,8 @@ class Availability:
         for key in dict.fromkeys((*changed, *before, *self._standings)):
             if (history := self._histories.get(key)) is not None:
                 begun += self._set(t_ns, key, history, self._standings.get(key, Standing()))
+        for key in self._standings:  # how many of their requests succeed depends on other Services too
+            self._touch(t_ns, key)
         self._diagnose(t_ns, begun)
 
     def _note(self, t_ns: int, key: str) -> None:
@@ -305,13 +311,30 @@ class Availability:
         listed = [each.ip for uid, each in service.endpoints.items() if not each.is_terminating or uid in used]
         answering = service.answering() | {each.ip for each in working if now is None}
         count = sum(ip in answering for ip in listed) if listed else len(answering)
+        receivers, share = receivers_of(service), self._success(key, ())
         return AvailabilityRecord(
             id=f"availability/{key}", service=key, created_ns=service.created_ns, state=now.state if now else "up",
             because=now.because if now else "", is_starting=bool(now and now.is_starting),
             working=count, endpoints=len(listed) or count, needs=service.needs,
             is_unreachable=bool(now and now.state == "down" and working), is_erring=bool(now and now.is_erring),
             is_assumed=bool(now and now.is_unconfirmed), is_missing=not service.exists,
+            answering=tuple(uid for uid, answers in receivers.items() if answers)[:MOST_RECEIVERS],
+            silent=tuple(uid for uid, answers in receivers.items() if not answers)[:MOST_RECEIVERS],
+            success=None if share is None else round(100 * share),
         )
+
+    def _success(self, key: str, callers: tuple[str, ...]) -> float | None:
+        """Returns the share of requests that a Service and those that it needs answer, if that is known."""
+        service, history = self._reach.services.get(key), self._histories.get(key)
+        if service is None or history is None or (now := history.downtime) is None or key in callers:
+            return 1
+        if now.state != "partly":
+            return 0
+        if now.is_erring or now.is_unconfirmed or len(callers) > DEEPEST_CALL:
+            return None
+        shares = [answered_share(service), *(self._success(each, (*callers, key)) for each in service.needs)]
+        share = math.prod(each for each in shares if each is not None)
+        return share if None not in shares and 0 < share < 1 else None
 
 
 def _never_starts(causes: tuple[OutageCause, ...], *, has_pods: bool) -> bool:

@@ -6,6 +6,7 @@
     service    one Service: the routes of its clients, and the servers at their ends
     services   all of them, and what makes them look again: begin here
     standing   follows the calls from Service to Service, and gives each its state
+    shares     where the requests to a Service go, and how many of them get an answer there
 
 The path itself is `orrery.node.traffic.forecast`.
 """

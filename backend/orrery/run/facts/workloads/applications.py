@@ -100,12 +100,11 @@ class Applications:
         return AppRecord(**fields)
 
     def _selected(self, stored: Stored) -> tuple[str, ...]:
-        """The Pods of a Service, a policy or a claim. An owner stands for its Pods if all are among them, so that the
-        record stays small, and the same while Pods come and go."""
+        """The Pods of a claim, a Service or a policy. For a selector, an owner stands for its Pods if all are among
+        them, so that the record stays small, and the same while Pods come and go."""
         if stored.resource is PERSISTENTVOLUMECLAIMS:
-            pods = users_of(self._pods, stored.document)
-        else:
-            pods = selected(self._pods, stored.namespace, _selector(stored.document))
+            return tuple(sorted(map(uid_of, users_of(self._pods, stored.document)))[:MOST_PODS])
+        pods = selected(self._pods, stored.namespace, _selector(stored.document))
         counts = Counter(value for pod in pods for value in _by_owner(pod))
         whole = {value for value, count in counts.items() if count == self._pods.count(_by_owner, [value])}
         names = {str(_owner(pod)) if whole.intersection(_by_owner(pod)) else uid_of(pod) for pod in pods}

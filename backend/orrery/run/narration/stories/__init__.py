@@ -9,6 +9,7 @@
     teller      what all tellers share: obstacles, outages and endings
     story       the steps, their limits, and their spans in an animation
     workload    a Pod or its owner, with the Pods that it has now
+    resizing    what the Deployment controller has last done to its ReplicaSets
     obstacles   why a workload cannot go on, from the components' reasons
     placement   the steps of a scheduling decision
     preemption  the steps of a Pod that evicts others

@@ -58,6 +58,11 @@ def obstacle_of(inquiry: WhyInquiry, document: Object, refusals: Mapping[str, st
     )
 
 
+def ran_out_of_memory(pod: Object | None) -> bool:
+    ends = (dig(each, state, "terminated") for each in statuses(pod or {}) for state in ("state", "lastState"))
+    return any(dig(each, "reason") == "OOMKilled" for each in ends)
+
+
 def answer_of(chain: list[ChainLink]) -> LocalizedText:
     answer = in_sentences(chain)
     return LocalizedText.of(answer.en, answer.ko)

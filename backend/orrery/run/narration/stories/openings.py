@@ -11,7 +11,7 @@ from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.obstacles import answer_of
 from orrery.run.narration.stories.phrases import DONE
 from orrery.run.narration.stories.sources import StorySources
-from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.story import BY_PERSON, LiveStory, StepText
 from orrery.run.narration.stories.teller import OUTAGE, Storyteller
 from orrery.run.narration.stories.wording import both, called, names, short
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
@@ -56,7 +56,7 @@ class CommandTeller(Storyteller):
         self.follow([FollowedWorkload(self.sources, each.stored) for each in others if not each.is_deletion])
         self.command = command
         self.story.title, first = self.opening()
-        self.story.retell(first)
+        self.story.retell(replace(first, by=first.by or BY_PERSON))
 
     def subject(self) -> str:
         """Returns "Deployment web" for the first write, and counts the others."""

@@ -1,10 +1,13 @@
 """The steps of a scheduling decision. A Pod that fits gets them only where its creation is the subject."""
 
+from dataclasses import replace
+
 from orrery.kernel import localized
+from orrery.machinery.objects import dig, pod_is_terminal
 from orrery.machinery.quantity import milli
 from orrery.run.narration.stories.preemption import preempting, room_made
 from orrery.run.narration.stories.sources import StorySources
-from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.story import BY_SCHEDULER, LiveStory, StepText
 from orrery.run.narration.stories.wording import fitting, short
 from orrery.run.words.names import pod_name
 from orrery.run.words.scheduling import refusal_words, scorer_words
@@ -13,11 +16,24 @@ from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.scheduler.reporting.why import deciding_scores
 
 REFUSALS_KEPT = 500
+MOST_COMPARED = 20  # nodes whose bars a class could compare
 _FILTERING = ("asks", "filter", "fits", "refused")
 _FILTER = localized("Filter", "필터")
 _ON_FILTERS = localized(
     "Filters compare what the Pod requests with the room left by other Pods' requests, not with actual use.",
     "필터는 이 Pod의 요청량을 노드에서 다른 Pod의 요청량을 빼고 남은 양과 비교합니다. 실제 사용량은 보지 않습니다.",
+)
+_ON_SCORES = localized(
+    "Several plugins score each node that passed the filters, and the highest sum wins.",
+    "필터를 통과한 노드마다 여러 플러그인이 점수를 매기고, 합계가 가장 높은 노드가 선택됩니다.",
+)
+_MOST_ROOM = localized(
+    "{node} scores highest: by the scheduler's count, which differs from the bars, it would have most room left.",
+    "{node}의 점수가 가장 높습니다. 막대와 달리, 스케줄러의 계산으로는 여유가 가장 많이 남습니다.",
+)
+_ON_ROOM = localized(
+    "It counts the new Pod too, and 0.1 CPU and 200 MiB for each container without requests.",
+    "새 Pod도 포함하고, 요청량이 없는 컨테이너는 CPU 0.1개와 메모리 200 MiB로 계산합니다.",
 )
 _LEADS = {
     "NodeResourcesFit": localized(
@@ -62,7 +78,7 @@ class PlacementSteps:
             self.followed = event.uid
             self._tell(self._filter(event), event, _FILTERING)
             if event.feasible > 1:
-                self._tell(_score(event, event.selected), event, ("score", "lot", "choice"))
+                self._tell(_score(self._sources, event, event.selected), event, ("score", "lot", "choice"))
 
     def _refused(self, event: SchedulingDecision) -> None:
         cause = self._why_none(event)
@@ -88,7 +104,7 @@ class PlacementSteps:
         moments = self._sources.moments.since(event.time_ns)
         ends = (each.to_ns for each in moments if each.event == event.id and each.kind in kinds)
         if not self._story.has(text.key):
-            self._story.tell(text, until_ns=max(ends, default=0))
+            self._story.tell(replace(text, by=BY_SCHEDULER), until_ns=max(ends, default=0))
 
     def _refused_workers(self, event: SchedulingDecision) -> list[NodeVerdict]:
         return [each for each in event.nodes if not each.passed and self._sources.is_worker(each.node)]
@@ -156,9 +172,22 @@ def _reasons(refused: list[NodeVerdict]) -> list[str]:
     return sorted(dict.fromkeys(words), key=lambda each: -words.count(each))[:3]
 
 
-def _score(event: SchedulingDecision, node: str) -> StepText:
+def _requested_share(sources: StorySources, name: str) -> float:
+    """Returns the sum of a node's two bars on the map."""
+    offered = dig(sources.node(name), "status", "allocatable", default={})
+    pods = [pod for pod in sources.pods_on(name) if not pod_is_terminal(pod)]
+    containers = [each for pod in pods for each in pod["spec"]["containers"]]
+    return sum(
+        sum(milli(dig(each, "resources", "requests", resource, default="0")) for each in containers)
+        / max(1, milli(offered.get(resource, "0")))
+        for resource in ("cpu", "memory")
+    )
+
+
+def _score(sources: StorySources, event: SchedulingDecision, node: str) -> StepText:
     scored = [each for each in event.nodes if each.total is not None]
     plugins = [*deciding_scores(node, scored)] if any(each.node == node for each in scored) else []
+    background = _ON_SCORES
     sentence: str
     if event.ties > 1:
         sentence = localized(
@@ -166,6 +195,10 @@ def _score(event: SchedulingDecision, node: str) -> StepText:
             "워커 {count}개가 최고 점수로 동점이어서 스케줄러가 무작위로 {node}(을/를) 고릅니다.",
             count=event.ties, node=short(node),
         )
+    elif plugins == ["NodeResourcesFit"] and _requested_share(sources, node) > min(
+        _requested_share(sources, each.node) for each in scored[:MOST_COMPARED]
+    ):
+        sentence, background = _MOST_ROOM.filled({"node": short(node)}), _ON_ROOM
     elif len(plugins) == 1 and plugins[0] in _LEADS:
         sentence = localized(
             "{node} scores highest, because {lead}.",
@@ -178,10 +211,6 @@ def _score(event: SchedulingDecision, node: str) -> StepText:
             "{node}의 합계 점수가 가장 높습니다. 결정적인 항목: {scores}.",
             node=short(node), scores=[scorer_words(each, 0)[0] for each in plugins[:3]],
         )
-    background = localized(
-        "Several plugins score each node that passed the filters, and the highest sum wins.",
-        "필터를 통과한 노드마다 여러 플러그인이 점수를 매기고, 합계가 가장 높은 노드가 선택됩니다.",
-    )
     return StepText(
         "score", localized("Score", "점수"), sentence, background, about=[f"host:{node}", f"pod:{event.uid}"]
     )

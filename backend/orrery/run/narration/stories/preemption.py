@@ -2,7 +2,7 @@
 
 from orrery.controllers.common.reports import has_pods
 from orrery.kernel import localized
-from orrery.run.narration.stories.story import StepText
+from orrery.run.narration.stories.story import BY_SCHEDULER, StepText
 from orrery.run.narration.stories.wording import fitting, names, short
 from orrery.run.words.names import pod_name
 from orrery.scheduler.decision import Preemption
@@ -39,5 +39,6 @@ def room_made(event: SchedulingDecision) -> StepText:
         pod=short(pod_name(event.pod)), node=short(event.selected or ""),
     )
     return StepText(
-        "bind", localized("Room made", "자리 확보"), sentence, about=[f"pod:{event.uid}", f"host:{event.selected}"]
+        "bind", localized("Room made", "자리 확보"), sentence, about=[f"pod:{event.uid}", f"host:{event.selected}"],
+        by=BY_SCHEDULER,
     )

@@ -3,6 +3,7 @@
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import PODS
+from orrery.records.stories import StepActor
 from orrery.run.diagnosis.causes.sentences import with_causes
 from orrery.run.facts.causal.log import ORIGINS, CausalFact
 from orrery.run.narration.stories.story import StepText
@@ -13,6 +14,10 @@ from orrery.run.words import names
 
 MOST_REACTIONS = 3
 SETTLES_NS = 2 * SECOND  # of quiet, after which a general story ends
+_ROLES: dict[str, StepActor] = {
+    "kubelet": "kubelet", "kube-proxy": "kube-proxy", "scheduler": "kube-scheduler",
+    **dict.fromkeys(("controller", "collector", "binder", "autoscaler"), "kube-controller-manager"),
+}
 
 
 class StoryReactions:
@@ -55,9 +60,13 @@ class StoryReactions:
         if fits(sentence):
             self._actors[fact.actor] = None
             title = fact.actor if len(fact.actor) <= LONGEST_TITLE else localized("Reaction", "반응")
-            self._teller.story.tell(
-                StepText(fact.actor, title, sentence, fact.setting, about=[fact.subject] if fact.subject else [])
-            )
+            about = [fact.subject] if fact.subject else []
+            self._teller.story.tell(StepText(fact.actor, title, sentence, fact.setting, about=about, by=_roles(fact)))
+
+
+def _roles(fact: CausalFact) -> list[StepActor]:
+    """Returns the role on the map that a fact's actor belongs to, if it has one."""
+    return [role for word, role in _ROLES.items() if word in fact.actor.lower()][:1]
 
 
 def _is_reaction(fact: CausalFact) -> bool:

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from orrery.kernel import SECOND
-from orrery.records.stories import StepTone, StepView, StoryRecord, StoryState
+from orrery.records.stories import StepActor, StepTone, StepTopic, StepView, StoryRecord, StoryState
+from orrery.records.subjects import Reconciliation
 from orrery.records.texts import localize
 from orrery.run.narration.moments.log import SPAN_NS
 from orrery.run.narration.stories.sources import StorySources
@@ -16,11 +17,18 @@ MOST_FLOWS, MOST_THINGS = 60, 12
 # A step's animation includes a few of the moments just before it, which show how the news arrives.
 MOST_LEADING, LEADS_NS = 3, SECOND // 10
 DECIDING = ("asks", "filter", "fits", "score", "lot", "choice", "refused", "preemption")
+BY_PERSON: tuple[StepActor, ...] = ("kubectl", "etcd")
+BY_SCHEDULER: tuple[StepActor, ...] = ("kube-scheduler",)
+BY_CONTROLLER: tuple[StepActor, ...] = ("kube-controller-manager",)
+BY_KUBELET: tuple[StepActor, ...] = ("kubelet",)
 
 
 @dataclass(frozen=True, slots=True)
 class StepText:
-    """What a step says. A text with the `key` of the latest step updates it in place; an earlier key is ignored."""
+    """What a step says. A text with the `key` of the latest step updates it in place; an earlier key is ignored.
+
+    The map draws the messages of the roles in `by`, and those of the controller that has made the `decision`.
+    """
 
     key: str
     title: str
@@ -28,6 +36,9 @@ class StepText:
     background: str = ""
     tone: StepTone = "plain"
     about: Sequence[str] = ()
+    by: Sequence[StepActor] = ()
+    decision: Reconciliation | None = None
+    topic: StepTopic = ""  # if it is not that of the whole story
 
 
 @dataclass(slots=True)
@@ -46,6 +57,7 @@ class LiveStory:
         self.id, self.began_ns = f"narrative/{flow}", began_ns
         self.flows = [flow]
         self.title = ""
+        self.topic: StepTopic = ""
         self.state: StoryState = "running"
         self.steps: list[TimedStep] = []
         self.explains: tuple[str, ...] = ()
@@ -109,14 +121,15 @@ class LiveStory:
         self.has_changed |= self.state != state
         self.state = state
 
-    def close(self) -> None:
+    def close(self, at_ns: int = 0) -> None:
+        """Ends the animation of an open step with its last moment, or at a later instant."""
         if self.steps and (step := self.steps[-1]).to_ns is None:
-            step.to_ns, self.has_changed = max(step.from_ns + SPAN_NS, self._sources.moments.end_ns), True
+            step.to_ns, self.has_changed = max(step.from_ns + SPAN_NS, self._sources.moments.end_ns, at_ns), True
 
     def record(self) -> StoryRecord:
         return StoryRecord(
             id=self.id, flows=tuple(self.flows), title=localize(self.title), state=self.state,
-            steps=tuple(map(_view, self.steps)), explains=self.explains,
+            steps=tuple(_view(step, self.topic) for step in self.steps), explains=self.explains,
         )
 
     def _update(self, text: StepText) -> None:
@@ -147,11 +160,12 @@ class LiveStory:
         return own[0].from_ns, max(own[-1].to_ns, now_ns + 2)
 
 
-def _view(step: TimedStep) -> StepView:
+def _view(step: TimedStep, topic: StepTopic) -> StepView:
     text = step.text
+    actors: tuple[StepActor, ...] = (*text.by, "kube-controller-manager") if text.decision else (*text.by,)
     return StepView(
         title=localize(text.title), sentence=localize(text.sentence, LONGEST_SENTENCE),
         background=localize(text.background, LONGEST_BACKGROUND), tone=text.tone,
         about=tuple(dict.fromkeys(text.about))[:MOST_THINGS], time_ns=step.time_ns, from_ns=step.from_ns,
-        to_ns=step.to_ns,
+        to_ns=step.to_ns, actors=actors, topic=text.topic or topic, decision=text.decision,
     )

@@ -1,12 +1,23 @@
 """What the tellers of all kinds of story share: their workloads, obstacles, outages and endings."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from orrery.kernel import SECOND, TraceEvent, localized
+from orrery.records.stories import StepActor, StepTopic
 from orrery.run.diagnosis.causes.sentences import with_causes
 from orrery.run.diagnosis.services.downtime import Downtime
 from orrery.run.narration.stories.commands import PersonCommand
-from orrery.run.narration.stories.obstacles import CRASHES, OTHER, OWN, RETRY, STALLS, StoryObstacle, obstacle_of
+from orrery.run.narration.stories.obstacles import (
+    CRASHES,
+    OTHER,
+    OWN,
+    RETRY,
+    STALLS,
+    StoryObstacle,
+    obstacle_of,
+    ran_out_of_memory,
+)
 from orrery.run.narration.stories.phrases import BLOCKED, DELETED, RECOVERED, WAITING
 from orrery.run.narration.stories.placement import PlacementSteps
 from orrery.run.narration.stories.preemption import left_pending, room_made
@@ -33,8 +44,11 @@ _REQUESTS_SUCCEED = localized("Those requests no longer fail.", "그 요청은 �
 class Storyteller:
     """Tells one kind of story. A subclass adds steps in `advance`, and ends the story with `conclude`."""
 
+    topic: StepTopic = ""
+
     def __init__(self, sources: StorySources, story: LiveStory) -> None:
         self.sources, self.story = sources, story
+        story.topic = self.topic
         self.workloads: list[FollowedWorkload] = []
         self.placement = PlacementSteps(sources, story)
         self.is_latest = True
@@ -229,7 +243,8 @@ class Storyteller:
         if obstacle.is_lasting:
             sentence = fitting(self.stuck(workload, obstacle), as_sentence(obstacle.cause), _still_short(workload))
             self._blocks = obstacle.key
-            self.story.block(StepText(obstacle.key, BLOCKED, sentence, obstacle.background, "bad", about))
+            text = StepText(obstacle.key, BLOCKED, sentence, obstacle.background, "bad", about)
+            self.story.block(replace(text, topic="load") if ran_out_of_memory(obstacle.pod) else text)
         elif (
             (is_slow or obstacle.key in (*STALLS, RETRY))
             and self.story.state == "running"
@@ -252,12 +267,14 @@ class Storyteller:
             return False
         return not self.story.has(CRASHES) or self.sources.now_ns - self._troubled_ns >= STEADY_NS
 
-    def conclude(self, title: str, sentence: str, background: str = "", about: Sequence[str] = ()) -> None:
+    def conclude(
+        self, title: str, sentence: str, background: str = "", about: Sequence[str] = (), by: Sequence[StepActor] = ()
+    ) -> None:
         things = about or [each.address for each in self.workloads]
         pending = self.sources.unschedulable_pods() - self._unplaced if self.story.has("preempt") else set()
         if pending and self.is_latest:
             sentence = both(sentence, left_pending(len(pending)))
-        self.story.end(StepText("result", title, sentence, background, "ok", things))
+        self.story.end(StepText("result", title, sentence, background, "ok", things, by))
 
     def end_if_deleted(self) -> bool:
         """Ends the story if somebody has deleted all of its workloads, and returns whether they have."""

@@ -17,9 +17,11 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.machinery.resources import PODS, REPLICASETS, SERVICES, by_kind
+from orrery.records.subjects import Reconciliation
 from orrery.run.facts.objects.stored import Objects, Stored, top_owner
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.wording import called, short
+from orrery.run.narration.subjects.phrases import counted
 
 OWNERS = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet", "Job")
 MOST_FOLLOWED = 20  # workloads of one story
@@ -73,6 +75,16 @@ class FollowedWorkload:
         if self.kind == "DaemonSet":
             return int(dig(self.document, "status", "desiredNumberScheduled", default=0))
         return int(dig(self.document, "spec", "parallelism" if self.kind == "Job" else "replicas", default=1))
+
+    def counted(self, found: int) -> Reconciliation:
+        """Returns the decision of the controller that has counted `found` Pods. In order, it changes one at a time."""
+        is_ordered = dig(self.document, "spec", "podManagementPolicy") == "OrderedReady"
+        return counted(self.counter, self.wanted, found, 1 if is_ordered else abs(self.wanted - found))
+
+    @property
+    def counter(self) -> str:
+        """The kind whose controller counts its Pods."""
+        return "ReplicaSet" if self.kind == "Deployment" else self.kind
 
     @property
     def is_served(self) -> bool:

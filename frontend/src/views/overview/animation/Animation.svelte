@@ -36,7 +36,7 @@
   data-at={moment?.from_ns}
   aria-hidden={isOn}
 >
-  {#if entry && !map.isLeftOut('etcd')}
+  {#if entry && !map.isLeftOut('etcd') && (entry === moment || !map.isAside('etcd'))}
     {@const [room, label] = [entryWidth(plan), localize(entry.label)]}
     <div
       class="entry fig-loose flex middle gap-0-8"

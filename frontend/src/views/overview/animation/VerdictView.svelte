@@ -12,9 +12,12 @@
   const { verdict, worker }: { verdict: Verdict; worker: string } = $props();
   /** The share of the bar for what all nodes get, in per cent. It is not drawn to scale. */
   const SAME = 22;
+  /** The width of a score that is two lines high, and the least width of a worker's notes for it. */
+  const HUGE = { width: 4.9, from: 15 };
   const map = useMap();
   const { played } = map;
   const { lines, notes: area } = $derived(map.plan.inside);
+  const isHuge = $derived(lines > 1 && area.w >= HUGE.from);
   const { scores, wins } = $derived(verdict);
   const result = $derived<Note>(traceOf(verdict) ?? { text: t('animation.fits'), tone: 'ok', icon: 'tick' });
   const isTied = $derived(store.moment?.kind === 'lot' && store.moment.nodes.some(({ node }) => node === worker));
@@ -51,17 +54,25 @@
     <Sign name={result.icon} /><span class:clip={lines < 2} title={result.text}>{result.text}</span>
   </div>
 {:else}
-  {#each notes.slice(0, lines - 1) as note, at (at)}<NoteView {note} room={area.w} />{/each}
-  <div class="words" style:--hue="var(--{wins || played.drawn === worker ? 'ok' : 'ink'})">
-    <b class="total hue">{totalOf(verdict)}</b>
-    <div class="bar flex grow">
+  <div
+    class="score grid items-center"
+    class:huge={isHuge}
+    style:--hue="var(--{wins || played.drawn === worker ? 'ok' : 'ink'})"
+  >
+    <b class="total hue" data-testid="score">{totalOf(verdict)}</b>
+    <div class="bar flex">
       {#each scores as score, at (at)}<i
           class:cut={at === 0 && played.mostPoints > 0}
           style:width="{widthOf(score, at)}%"
           style:background={hueOf(score.tone)}
         ></i>{/each}
     </div>
-    <span class="flex" class:unseen={!wins}><Sign name="tick" /></span>
+    <div class="reasons column min-w-0">
+      {#each notes.slice(0, lines - 1) as note, at (at)}<NoteView
+          {note}
+          room={area.w - (isHuge ? HUGE.width : 0)}
+        />{/each}
+    </div>
   </div>
 {/if}
 
@@ -70,7 +81,29 @@
     font-size: 1.8em;
   }
 
+  .score {
+    grid-template: 'total bar' 1.25em 'reasons reasons' auto / auto minmax(0, 1fr);
+    column-gap: 0.3em;
+  }
+
+  .huge {
+    grid-template-areas: 'total bar' 'total reasons';
+  }
+
+  .huge > .total {
+    align-self: start;
+    font-size: 2.2em;
+    line-height: 1.1;
+    min-width: 1.95em;
+  }
+
+  .reasons {
+    grid-area: reasons;
+    align-self: start;
+  }
+
   .total {
+    grid-area: total;
     font-size: 1.25em;
     line-height: 1;
     min-width: 2.2em;

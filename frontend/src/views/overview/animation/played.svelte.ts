@@ -6,7 +6,9 @@ import { route } from '../../../state/route.svelte';
 import { store, type Tables } from '../../../state/store.svelte';
 import { traces } from '../../../state/traces.svelte';
 import type { HopRecord } from '../../../wire';
-import { exchangesOf } from '../arrows';
+import { exchangesOf, hopsOfStep } from '../arrows';
+import { SCHEDULER } from '../layout/plane';
+import type { Focus } from '../subject/focus';
 import type { Subjects } from '../subjects';
 import { cardOf, decisionOf, drawnAt, totalOf, verdictsOf } from './drawn';
 
@@ -19,6 +21,7 @@ const TRAVELS = 0.75;
 export class Played {
   /** Null: the picture has no control plane, so nothing is played. */
   private readonly subjects: () => Subjects | null;
+  private readonly focus: () => Focus | null;
   private readonly all = $derived([...store.table('moment').values()].sort((a, b) => a.from_ns - b.from_ns));
   /** The flow whose arrows are drawn: the one in focus, unless that came with a command whose Pod is followed. */
   private readonly flow = $derived.by(() => {
@@ -39,7 +42,7 @@ export class Played {
   });
   /** Those that have begun. Others have happened at the same instant, and come after the one that is being played. */
   private readonly begun = $derived(this.own.filter(({ from_ns }) => from_ns <= (store.moment?.from_ns ?? Infinity)));
-  readonly moments = $derived(traces.areFaded ? [] : this.begun);
+  readonly moments = $derived.by(() => (traces.areFaded || this.focus()?.isStory === false ? [] : this.begun));
   /** The end of the flow's latest long wait, such as that for an eviction. A flow that the user has chosen is drawn whole. */
   private readonly fromNs = $derived(
     route.choice?.kind === 'flow'
@@ -101,7 +104,10 @@ export class Played {
       : '',
   );
 
-  readonly decision = $derived(decisionOf(this.moments));
+  /** A story shows it only in the steps that are about the scheduler. */
+  readonly decision = $derived.by(() =>
+    this.focus()?.roles.includes(SCHEDULER) === false ? [] : decisionOf(this.moments),
+  );
   readonly verdicts = $derived(verdictsOf(this.decision));
   private readonly isChosen = $derived(this.decision.some(({ kind }) => kind === 'choice'));
   readonly isDeciding = $derived(
@@ -124,12 +130,14 @@ export class Played {
   /** The node that a draw by lot points at. */
   readonly drawn = $derived(store.moment?.kind === 'lot' ? drawnAt(store.moment, this.progress) : '');
 
-  constructor(subjects: () => Subjects | null) {
-    this.subjects = subjects;
+  constructor(subjects: () => Subjects | null, focus: () => Focus | null) {
+    [this.subjects, this.focus] = [subjects, focus];
   }
 
   private hopsIn(tables: Tables): HopRecord[] {
     const sinceNs = player.focus?.since_ns;
+    if (sinceNs === undefined && store.story && route.choice?.kind !== 'flow')
+      return hopsOfStep([...store.table('hop').values()], store.story, this.focus()?.actors ?? []);
     return [...tables.table('hop').values()].filter(({ flow, last_ns, source, target }) =>
       sinceNs === undefined
         ? flow === this.flow && last_ns >= this.fromNs
@@ -137,14 +145,16 @@ export class Played {
     );
   }
 
-  /** Call it while a component is made. Nothing fades in a lesson, in the past, during a pause, or of a flow that the user has chosen. */
+  /** Call it while a component is made. Nothing fades in a lesson, before a story's result, in the past, during a pause, or of a flow that the user has chosen. */
   fadeWhenOld(): void {
-    const stays = $derived(player.on || this.isOn || store.isBehind || !store.live || route.choice?.kind === 'flow');
-    const shown = $derived(
-      stays || this.hops.length + this.begun.length === 0
-        ? ''
-        : `${this.flow} ${this.hops.length} ${this.begun.length}`,
-    );
+    const { story } = $derived(store);
+    const goesOn = $derived(this.isOn || store.isBehind || (!!story && story.whole.state !== 'done'));
+    const stays = $derived(player.on || goesOn || !store.live || route.choice?.kind === 'flow');
+    const shown = $derived.by(() => {
+      if (stays) return '';
+      if (story) return `${story.whole.id} ${story.index}`;
+      return this.hops.length + this.begun.length === 0 ? '' : `${this.flow} ${this.hops.length} ${this.begun.length}`;
+    });
     const isPaused = $derived(store.pace.paused);
     $effect.pre(() => {
       void shown;
@@ -155,8 +165,8 @@ export class Played {
     $effect.pre(() => {
       if (!isOpening || store.table('host').size === 0) return;
       isOpening = false;
-      if (shown && !isPaused && this.hops.every(({ last_ns }) => last_ns < store.ns - FADES_AFTER_MS * 1e6))
-        traces.areFaded = true;
+      const times = story ? [story.step.time_ns] : this.hops.map(({ last_ns }) => last_ns);
+      if (shown && !isPaused && times.every((ns) => ns < store.ns - FADES_AFTER_MS * 1e6)) traces.areFaded = true;
     });
     $effect(() => {
       if (!shown || isPaused || traces.areFaded) return;

@@ -85,7 +85,7 @@ export function courseOf(source: string, target: string, plan: Plan): Course | n
   const isAbove = [source, target].includes(CLIENT) ? source === CLIENT : source === API;
   const side = isAbove ? -1 : 1;
   // The gaps in the first row are so short that a label on the arrow would hide it.
-  const isBeside = !plan.isUpright && from.y === to.y;
+  const isBeside = !plan.isUpright && Math.max(from.y, to.y) === plan.roles.get(API)!.y;
   const points = straight(
     from,
     to,

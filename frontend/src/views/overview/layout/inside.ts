@@ -44,7 +44,7 @@ export interface Inside {
   title: Rect;
 }
 
-const [PAD, PART, TITLE, ONE_POD] = [0.4, 1.85, 2, 2.7];
+const [PAD, PART, TITLE, ONE_POD] = [0.4, 1.6, 1.8, 2.7];
 const [FULL_WIDTH, ONE_ROW_WIDTH, BRIEF] = [11.5, 17, { w: 7, h: 5 }];
 /** From this height on, a worker that is too narrow for its parts still has its bars and all notes. */
 const TALL = 15;
@@ -69,7 +69,7 @@ export const heightFor = (details: Details): number =>
 
 export function insideOf({ w, h }: Pick<Rect, 'w' | 'h'>, details: Details): Inside {
   const parts = details.parts === 'none' ? {} : partsOf(w, details.parts === 'all');
-  const belowParts = Math.max(PAD, ...Object.values(parts).map(({ y }) => y + PART + 0.35));
+  const belowParts = Math.max(PAD, ...Object.values(parts).map(({ y }) => y + PART + 0.05));
   const free = h - belowParts - details.bars.length * LINE - TITLE - 0.2;
   const fewest = Math.min(details.notes, 2);
   const isFull = w >= FULL_WIDTH && free >= ONE_POD + fewest * LINE;
@@ -83,7 +83,7 @@ export function insideOf({ w, h }: Pick<Rect, 'w' | 'h'>, details: Details): Ins
       pad: PAD,
     },
     brief: {
-      top: 0.3,
+      top: 0.1,
       lines: Math.min(details.notes, h < 8.4 ? 1 : h < TALL ? 2 : 4),
       bars: h < TALL ? 0 : details.bars.length * LINE,
       title: 1.85,
@@ -91,9 +91,14 @@ export function insideOf({ w, h }: Pick<Rect, 'w' | 'h'>, details: Details): Ins
     },
     tile: { top: 0.2, lines: 0, bars: 0, title: 1.15, pad: 0.15 },
   }[level];
-  let y = h - 0.15;
-  const above = (height: number) => rect(pad, (y -= height), w - 2 * pad, height);
-  const rows = { title: above(title), bars: above(bars), notes: above(lines * LINE) };
+  let y = top;
+  const next = (height: number) => rect(pad, (y += height) - height, w - 2 * pad, height);
+  const podsHeight = h - top - title - bars - lines * LINE - 0.2;
+  // A tile has its name below its Pods. In a larger worker they are nearest to the requests, which come from below.
+  const rows =
+    level === 'tile'
+      ? { pods: next(podsHeight), bars: next(bars), notes: next(0), title: next(title) }
+      : { title: next(title), bars: next(bars), notes: next(lines * LINE), pods: next(podsHeight) };
   return {
     level,
     scale: 1,
@@ -101,7 +106,6 @@ export function insideOf({ w, h }: Pick<Rect, 'w' | 'h'>, details: Details): Ins
     parts: isFull ? parts : {},
     lines,
     ...rows,
-    pods: above(y - top),
   };
 }
 

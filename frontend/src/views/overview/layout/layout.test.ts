@@ -57,6 +57,8 @@ it('gives everything a place of its own on the map, and each worker one in its z
       outside,
       head,
       layout.guests,
+      layout.subject,
+      ...(cluster.isLesson ? [] : [layout.labelsButton]),
       ...servicePlaces(layout, between(1, 30)),
     ];
     expect(misplaced(places, rect(0, 0, layout.width, layout.height))).toEqual([]);

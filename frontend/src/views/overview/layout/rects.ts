@@ -28,12 +28,19 @@ function letterWidth(letter: string): number {
 
 /** An estimate for bold type, so that a wording can be chosen without measuring the page. */
 export const textWidth = (text: string): number => [...text].reduce((sum, letter) => sum + letterWidth(letter), 0);
-/** A name that is too long loses its middle: similar names differ at their ends. */
+
+/** Shortens a name. One of several words loses its middle, since similar names differ at their ends; a single word is known by its beginning. */
 export function fitted(name: string, room: number): string {
+  const cut = (letters: number) =>
+    /^[a-z]+$/i.test(name) && letters < name.length ? `${name.slice(0, letters - 1)}…` : middled(name, letters);
   let letters = name.length;
-  while (letters > 4 && textWidth(middled(name, letters)) > room) letters -= 1;
-  return middled(name, letters);
+  while (letters > 4 && textWidth(cut(letters)) > room) letters -= 1;
+  return cut(letters);
 }
+
+/** A name, or else the first of its `ownWords` that fits, or else the first of them shortened. */
+export const shortName = (name: string, ownWords: readonly string[] | undefined, room: number): string =>
+  firstFitting([name, ...(ownWords ?? [])], room) ?? fitted(ownWords?.[0] ?? name, room);
 
 export const firstFitting = (texts: readonly string[], room: number): string | undefined =>
   texts.find((text) => text.split('\n').every((line) => textWidth(line) <= room));

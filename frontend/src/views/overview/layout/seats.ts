@@ -8,6 +8,8 @@ export interface Form {
   capacity: number;
   /** From one slot to the next. */
   step: { x: number; y: number };
+  /** If the rows are filled from the bottom up, the height of their room. */
+  bottom?: number;
 }
 
 /** `slots`: who sits in each, or sat there last. `form`: an index into the forms. */
@@ -66,7 +68,8 @@ export function seatingOf(before: Seating, present: readonly string[], forms: re
   return { form, slots: slotsOf(before.slots.slice(0, forms[form]!.capacity), present) };
 }
 
-export function slotRect({ level, columns, step }: Form, slot: number): Rect {
+export function slotRect({ level, columns, step, bottom }: Form, slot: number): Rect {
   const gap = level === 'dot' ? step.x * 0.12 : GAP;
-  return rect((slot % columns) * step.x, Math.floor(slot / columns) * step.y, step.x - gap, step.y - gap);
+  const [offset, height] = [Math.floor(slot / columns) * step.y, step.y - gap];
+  return rect((slot % columns) * step.x, bottom ? bottom - offset - height : offset, step.x - gap, height);
 }

@@ -38,7 +38,7 @@
 
 {#if first}
   <Thing
-    box={box('addons', t('overview.addons'), { tone: first.tone })}
+    box={box('addons', t('overview.addons'), { tone: first.tone, faint: first.tone === 'ok' && map.isAside('addons') })}
     rect={map.plan.addons}
     name={chips()
       .map(({ text }) => localize(text))

@@ -5,7 +5,7 @@
   import { store } from '../../../state/store.svelte';
   import { t } from '../../../text/index.svelte';
   import type { HostRecord } from '../../../wire';
-  import { API, CLIENT, ROLES } from '../layout/plane';
+  import { API, CLIENT, CONTROLLERS, ROLES } from '../layout/plane';
   import { styleOf } from '../layout/rects';
   import { all, GUESTS, steady, useMap } from '../map.svelte';
   import NoteView from '../NoteView.svelte';
@@ -45,7 +45,7 @@
       ...ROLES.filter((role) => plan.roles.has(role) && (role === API || !map.isLeftOut(role))).map((role) =>
         roleBox(role, map.machines, quorum?.state !== 'lost', subjects),
       ),
-    ];
+    ].map((each) => ({ ...each, faint: each.faint || (map.isAside(each.id) && !each.state) }));
   });
   const isElecting = $derived(
     (!player.on || (!!player.focus && subjects.hasRole('etcd'))) &&
@@ -80,7 +80,7 @@
 </div>
 {#each boxes() as each (each.id)}
   {@const rect = plan.roles.get(each.id)!}
-  <RoleView box={each} {rect}>
+  <RoleView box={each} {rect} isDeciding={each.id === CONTROLLERS && !!plan.decision && !!map.focus?.decision}>
     {#if each.id === API}
       {#if writes > 0 && !plan.isLow}<NoteView
           note={{ text: t('election.waiting', { count: writes }), tone: 'wait' }}
@@ -99,7 +99,10 @@
 {/each}
 <Pods worker={GUESTS} area={plan.guests} />
 {#if subjects.all}<Addons />{/if}
-{#if hasElected}{#await import('./Election.svelte') then { default: Election }}<Election {isElecting} />{/await}{/if}
+{#if hasElected}{#await import('./Election.svelte') then { default: Election }}<Election
+      {isElecting}
+      isWanted={!map.isAside('etcd')}
+    />{/await}{/if}
 
 <style>
   .ground {

@@ -14,7 +14,8 @@
   import { rect, rightOf, styleOf } from '../layout/rects';
   import { useMap } from '../map.svelte';
 
-  const { isElecting }: { isElecting: boolean } = $props();
+  /** `isWanted`: no story is about something else, which the picture might cover. */
+  const { isElecting, isWanted }: { isElecting: boolean; isWanted: boolean } = $props();
   const map = useMap();
   const STAYS_MS = 4000;
   /** Without and with a leader; without and with waiting writes. Those that went to the old leader wait for their timeout. */
@@ -62,7 +63,7 @@
   const origin = $derived(middle(map.plan.roles.get('etcd')!));
 </script>
 
-{#if isOpen}
+{#if isOpen && isWanted}
   <section
     class="election absolute grid on-ground rounded-card"
     aria-label={t('view.raft')}

@@ -11,7 +11,9 @@
   import NoteView from '../NoteView.svelte';
   import Thing from '../Thing.svelte';
 
-  const { box, rect, children }: { box: Box; rect: Rect; children?: Snippet } = $props();
+  /** `isDeciding`: it has only its first line, above a decision. */
+  const { box, rect, isDeciding, children }: { box: Box; rect: Rect; isDeciding: boolean; children?: Snippet } =
+    $props();
   const [ICON, LINE] = [1.55, 1.38];
   const room = $derived(rect.w - 0.75);
   const spareLines = $derived(Math.floor(rect.h / LINE) - 2 - Number(!!box.state));
@@ -33,7 +35,7 @@
   const chips = $derived(spareLines >= 0 || !hasWords ? box.chips : []);
 </script>
 
-<Thing box={{ ...box, chips }} {rect}>
+<Thing box={{ ...box, chips }} {rect} look={isDeciding ? 'deciding' : ''}>
   <b class="words weight-650" class:above={title.icon === 'above'}>
     {#if title.icon !== 'none'}<Sign name={box.symbol} symbol />{/if}<span class="title clip">{title.text}</span>
   </b>
@@ -51,11 +53,23 @@
       {/each}
     </div>
   {/if}
-  {#if box.state && hasWords}<NoteView {note} {room} />{/if}
+  {#if box.state && hasWords && !isDeciding}<NoteView {note} {room} />{/if}
   {@render children?.()}
 </Thing>
 
 <style>
+  :global(.cluster-map .thing.deciding) {
+    flex-direction: row;
+    align-items: baseline;
+    gap: 0.4em;
+    padding-top: 0.05em;
+  }
+
+  :global(.deciding) > :is(b, div) {
+    align-self: start;
+    min-height: max(24px, 1.4em);
+  }
+
   .above {
     flex-direction: column;
   }

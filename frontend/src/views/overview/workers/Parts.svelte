@@ -22,11 +22,16 @@
       const { up } = machine.host;
       const [isBroken, isSubject] = [up && state !== 'running', map.subjects.hasRole(id)];
       if (part !== 'kubelet' && !isBroken && !isSubject) return [];
+      const isAside = map.isAside(part === 'runtime' ? `${machine.host.name}/kubelet` : id);
       const drawn = box(id, name, {
         address: `component:${id}`,
-        tone: isBroken ? toneOf(component, up) : map.isLesson ? HUES[part] : 'plain',
+        tone: isBroken
+          ? toneOf(component, up)
+          : map.isLesson || (map.focus?.isStory && !isAside)
+            ? HUES[part]
+            : 'plain',
         state: isBroken ? t(`state.${state}`) : '',
-        faint: !up || (!isSubject && !isBroken && !map.played.isUndecided),
+        faint: !up || (!isBroken && (isAside || (!isSubject && !map.played.isUndecided))),
       });
       return [{ name, rect, drawn, isBroken }];
     }),
@@ -43,6 +48,11 @@
   :global(.cluster-map .thing.process) {
     padding: 0;
     border-radius: 0.4em;
+  }
+
+  :global(.cluster-map:not(.lesson) .thing.process.faint) {
+    border-color: transparent;
+    background: color-mix(in srgb, var(--chip) 45%, transparent);
   }
 
   :global(.cluster-map .thing.process.plain:not(.faint)) {

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { clicks } from '../../../actions/menus/click.svelte';
   import Countdown from '../../../parts/Countdown.svelte';
+  import Icon from '../../../parts/Icon.svelte';
   import { podTitle } from '../../../pictures/figure/make';
   import Sign from '../../../pictures/figure/Sign.svelte';
   import { signOf } from '../../../pictures/figure/tones';
@@ -9,12 +10,12 @@
   import { store } from '../../../state/store.svelte';
   import { localize, t } from '../../../text/index.svelte';
   import type { PodRecord } from '../../../wire';
-  import { firstFitting, fitted, textWidth } from '../layout/rects';
+  import { firstFitting, fitted, shortName, textWidth } from '../layout/rects';
   import { cardStep, type Form, slotRect } from '../layout/seats';
   import { useMap } from '../map.svelte';
   import { taskBox } from '../task';
   import Thing from '../Thing.svelte';
-  import { applicationOf, ghostOf, inShort, spelledOut } from './pods';
+  import { applicationOf, briefState, ghostOf, inShort, spelledOut } from './pods';
 
   const { pod, form, at, isCutOff }: { pod: PodRecord; form: Form; at: number; isCutOff: boolean } = $props();
   const [LETTER, BOTH, TIMER, BESIDE_KIND, LONGEST_TAG] = [1.05, 1.5, 5, 7.5, 4.2];
@@ -23,13 +24,14 @@
   const map = useMap();
   const rect = $derived(slotRect(form, at));
   const isGone = $derived(!store.table('pod').has(pod.id));
+  const isSubject = $derived(!!map.focus?.pods.includes(pod.uid));
   const box = $derived.by(() => {
     if (isGone) return ghostOf(pod, map.isLesson);
     if (map.task) return taskBox(pod, map.task);
     const isOther = map.subjects.marks.some((mark) => mark.startsWith('pod:')) && !map.subjects.has(`pod:${pod.uid}`);
-    return map.isLesson
-      ? { ...spelledOut(pod), faint: isOther && !pod.terminating }
-      : inShort(pod, isCutOff, store.table('fault'));
+    if (map.isLesson) return { ...spelledOut(pod), faint: isOther && !pod.terminating };
+    const made = inShort(pod, isCutOff, store.table('fault'));
+    return { ...made, faint: !!map.focus && !isSubject && made.tone === 'ok' };
   });
   const version = $derived(map.isLesson || isGone ? undefined : map.versions.get(pod.uid));
   const versionName = $derived(version ? version.tag || t(version.isOld ? 'overview.old' : 'apps.new') : '');
@@ -37,17 +39,29 @@
   const hop = $derived((clicks.shown?.progress?.path.findIndex((each) => each.pod === pod.uid) ?? -1) + 1);
   const sign = $derived(box.faint ? '' : signOf(box.tone));
   const isCard = $derived(form.level === 'card');
+  const ownWords = $derived(map.ownWords.get(applicationOf(pod)) ?? []);
+  const fitsBesideSign = $derived(!!firstFitting([localize(box.title), ...ownWords], rect.w - 2.2));
+  const gauge = $derived(isSubject ? (map.focus?.gauge ?? '') : '');
+  /** Its use takes the place of its state, unless that says why it is not ready. */
+  const hasGauge = $derived(
+    isCard &&
+      pod.ready &&
+      pod.actual === 'running' &&
+      box.tone !== 'bad' &&
+      !pod.terminating &&
+      !!map.parts?.useOf(pod, gauge, store),
+  );
   const isSignAbove = $derived(
-    isCard ? !map.isLesson : !version && rect.w > Math.max(6.8, textWidth(localize(box.title)) + 2.3),
+    isCard
+      ? !map.isLesson && (hasGauge || fitsBesideSign)
+      : !version && rect.w > Math.max(6.8, textWidth(localize(box.title)) + 2.3),
   );
   /** A chip has no second line for a StatefulSet's ordinal. */
   const numbered = $derived(!isCard && pod.owner?.startsWith('StatefulSet/') ? [pod.name] : []);
   const titles = $derived(map.task ? [pod.name, podTitle(pod).replace(/-(?=[^-]*$)/, '…')] : [localize(box.title)]);
   const title = $derived(
-    firstFitting(
-      [...numbered, ...titles, shortPodName(pod).app, ...(map.ownWords.get(applicationOf(pod)) ?? [])],
-      rect.w - (isSignAbove ? 2.2 : 0.95),
-    ) ?? fitted(shortPodName(pod).app, rect.w - (isSignAbove ? 2.3 : 1)),
+    firstFitting([...numbered, ...titles, shortPodName(pod).app, ...ownWords], rect.w - (isSignAbove ? 2.2 : 0.95)) ??
+      shortName(shortPodName(pod).app, ownWords, rect.w - (isSignAbove ? 2.3 : 1)),
   );
   const [state, ...rest] = $derived(
     firstFitting([localize(box.state)], rect.w - 2) ? [localize(box.state)] : localize(box.state).split(' · '),
@@ -82,7 +96,7 @@
   look="{form.level !== 'dot' ? '' : initials ? 'dot' : 'dot small'} {version?.isOld ? 'old' : ''} {hop ||
   map.played.card?.pod === pod.uid
     ? 'followed'
-    : ''}"
+    : ''} {isSubject ? 'subject' : ''}"
   paint={map.paintOf(applicationOf(pod))}
   name="{pod.name} {localize(isGone || isCutOff ? box.state : spelledOut(pod).state)}{versionName &&
     ` (${versionName})`}{pod.node && !map.plan.workers.has(pod.node) ? `, ${pod.node}` : ''}"
@@ -101,11 +115,20 @@
           <Countdown address={box.address} brief />
         </span>{:else if box.added && isCard && textWidth(title) + TIMER < rect.w}<b class="fig-badge">
           {t('apps.new')}
-        </b>{:else if isSignAbove}<Sign name={sign} />{:else if !isCard}{@render corner()}{/if}
+        </b>{:else if hasGauge && pod.restarts > 0}<span
+          class="words minor rigid text-red"
+          title={t('subject.restarts', { count: pod.restarts })}
+        >
+          <Icon name="restart" size={0.9} />{pod.restarts}
+        </span>{:else if isSignAbove}<Sign name={sign} />{:else if !isCard}{@render corner()}{/if}
     </span>
-    {#if isCard}
+    {#if hasGauge && map.parts}
+      <span class="words minor"><map.parts.PodUse {pod} {gauge} /></span>
+    {:else if isCard}
       <span class="words minor {box.tone === 'ok' && !map.isLesson ? 'muted' : 'hue weight-500 tight'}">
-        {#if !isSignAbove}<Sign name={sign} />{/if}<span class="clip">{state}</span>
+        {#if !isSignAbove}<Sign name={sign} />{/if}<span class="clip">
+          {map.isLesson ? state : briefState(state ?? '', rect.w - (isSignAbove ? 0.9 : 2))}
+        </span>
         {#if tag && (box.tone === 'ok' || fitsBeside(state ?? ''))}{@render versionTag()}{/if}
       </span>
       {#each lines as text, number (number)}<span class="clip" title={text}>{text}</span>{/each}

@@ -27,6 +27,15 @@
     pointer-events: auto;
   }
 
+  .pods > :global(.thing.subject.ok) {
+    border-color: var(--app);
+    outline: 1px solid var(--app);
+  }
+
+  .pods > :global(.thing.dot.ok.faint) {
+    opacity: 0.45;
+  }
+
   .pods > :global(.thing.followed) {
     box-shadow: 0 0 0 0.2em color-mix(in srgb, var(--hue) 45%, transparent);
   }

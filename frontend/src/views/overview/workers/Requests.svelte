@@ -3,6 +3,7 @@
   import { groupBy } from '../../../model/groupBy';
   import { t } from '../../../text/index.svelte';
   import type { NodeRecord } from '../../../wire';
+  import { SCHEDULER } from '../layout/plane';
   import { steady, useMap } from '../map.svelte';
   import { applicationOf } from './pods';
 
@@ -24,10 +25,15 @@
   const asked = $derived(map.played.isDeciding ? map.played.decision[0]![own] : 0);
   const free = $derived(Math.max(0, node[own] - node[used]));
   const label = $derived(t(`overview.${resource}`));
+  /** Without room for the word, the bar's title has it. */
+  const isSpelledOut = $derived(map.plan.inside.bars.w >= (map.task ? 19 : 13.5));
+  const isQuiet = $derived(map.isAside(SCHEDULER));
 </script>
 
-<div class="requests words grow muted" data-testid="requests-{resource}">
-  <span class="label minor rigid">{label}</span>
+<div class="requests words grow muted" class:quiet={isQuiet} data-testid="requests-{resource}">
+  <span class="label minor rigid" class:spelled={isSpelledOut} title={t('overview.bar', { resource: label })}>
+    {isSpelledOut ? t('overview.bar', { resource: label }) : label}
+  </span>
   <div
     class="bar flex grow relative"
     role="img"
@@ -68,11 +74,19 @@
 
   .label,
   .amount {
-    min-width: 2.9em;
+    min-width: 2.3em;
+  }
+
+  .spelled {
+    min-width: 7.4em;
+  }
+
+  .spelled:lang(ko) {
+    min-width: 6.2em;
   }
 
   .wide {
-    min-width: 5em;
+    min-width: 4.4em;
   }
 
   .bar {

@@ -11,6 +11,7 @@
   import { traceOf } from '../animation/drawn';
   import Starting from '../animation/Starting.svelte';
   import VerdictView from '../animation/VerdictView.svelte';
+  import { SCHEDULER } from '../layout/plane';
   import { firstFitting, scaled, styleOf, textWidth } from '../layout/rects';
   import { steady, useMap } from '../map.svelte';
   import NoteView from '../NoteView.svelte';
@@ -50,7 +51,7 @@
   );
   /** In a lesson, equal scores explain nothing once the lot is drawn. */
   const keepsScores = $derived(
-    !map.isLesson || (map.subjects.hasRole('kube-scheduler') && !played.decision.some(({ kind }) => kind === 'lot')),
+    !map.isLesson || (map.subjects.hasRole(SCHEDULER) && !played.decision.some(({ kind }) => kind === 'lot')),
   );
   /** Each Pod of a DaemonSet is refused by all nodes but its own. Beside its siblings, that would read as a failure. */
   const isDaemon = $derived(store.table('pod').get(`pod/${played.decision[0]?.pod}`)?.owner?.startsWith('DaemonSet/'));
@@ -77,8 +78,9 @@
     const left = isUnexplained
       ? [{ text: t('overview.silent'), tone: 'wait' as const }]
       : states().slice(beside.length);
+    const own = (map.focus && map.parts?.workerNotes(name, map.focus, store)) ?? [];
     const counts = !!wait && inside.lines > Math.min(1, left.length);
-    const first = onLines(left, inside.lines - Number(counts));
+    const first = onLines([...left, ...own], inside.lines - Number(counts));
     let free = inside.lines - first.length - Number(counts);
     const take = (isWanted: boolean) => isWanted && (free -= 1) >= 0;
     const [hasTrace, hasSetting] = [
@@ -199,7 +201,6 @@
   }
 
   .notes {
-    justify-content: end;
     padding-inline: 0.2em;
   }
 

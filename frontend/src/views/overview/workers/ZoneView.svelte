@@ -35,6 +35,17 @@
     background: color-mix(in srgb, var(--line) 28%, transparent);
   }
 
+  /* The lines of requests pass behind the name. */
+  .zone > * {
+    position: relative;
+    z-index: 1;
+  }
+
+  span {
+    background: color-mix(in srgb, var(--line) 28%, var(--ground));
+    line-height: 1.2;
+  }
+
   button {
     min-height: 24px;
     margin-bottom: -0.55em;

@@ -1,7 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
 import { settings } from '../../../settings/settings.svelte';
 import type { PodRecord } from '../../../wire';
-import { inShort } from './pods';
+import { shortName } from '../layout/rects';
+import { briefState, inShort, ownWordsOf } from './pods';
 
 const POD = {
   namespace: 'n',
@@ -28,4 +29,22 @@ it.each([
 ])('labels a Pod "%s"', (label, fields, fault) => {
   const faults = new Map([[`fault/${fault}/n/${POD.name}/c`, null]]);
   expect(inShort({ ...POD, ...fields } as unknown as PodRecord, false, faults).state).toBe(label);
+});
+
+it('keeps shortened names apart and recognizable', () => {
+  const names = ['cartservice', 'checkoutservice', 'currencyservice', 'adservice', 'recommendationservice', 'frontend'];
+  const words = ownWordsOf(names.map((name) => `shop/${name}`));
+  expect(names.map((name) => shortName(name, words.get(`shop/${name}`), 5.2))).toEqual([
+    'cart',
+    'checkout',
+    'currency',
+    'adservice',
+    'recomm…',
+    'frontend',
+  ]);
+  expect([9.5, 7, 1].map((room) => briefState('CrashLoopBackOff', room))).toEqual([
+    'CrashLoopBackOff',
+    'CrashLoop',
+    'CrashLoopBackOff',
+  ]);
 });

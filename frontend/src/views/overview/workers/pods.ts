@@ -5,12 +5,13 @@ import { box, podBox, podTitle, REMOVED } from '../../../pictures/figure/make';
 import { podLook, shortPodName } from '../../../pictures/stage/pods';
 import { localize, t } from '../../../text/index.svelte';
 import type { AppRecord, Box, PodRecord } from '../../../wire';
+import { firstFitting } from '../layout/rects';
 import type { Subjects } from '../subjects';
 
 type Aged = Pick<PodRecord, 'name' | 'created_ns'>;
 
 const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet'];
-const COLOURS = 8;
+const [COLOURS, SHORTEST_END] = [8, 5];
 /** The angles of each pattern's lines. There is one pattern fewer than colours, so that their pairs repeat late. */
 const PATTERNS = [[], [135], [0], [45], [90], [45, 135], [0, 90]];
 
@@ -54,11 +55,23 @@ export function initialsOf(applications: readonly string[]): Map<string, string>
   );
 }
 
+/** "payment" of "paymentservice", if other names end in "service" too. Of several such ends, the most common one goes. */
+function withoutSharedEnd(name: string, names: readonly string[]): string {
+  const ends = Array.from({ length: name.length - SHORTEST_END - 1 }, (_, at) => name.slice(at + 2));
+  const counts = ends.map((end) => names.filter((other) => other.endsWith(end)).length);
+  const most = Math.max(...counts);
+  return most > 1 ? name.slice(0, -ends[counts.indexOf(most)]!.length) : name;
+}
+
 /** For each application the words of its name that no other has, the longest first. One of them can stand for a long name. */
 export function ownWordsOf(applications: readonly string[]): Map<string, string[]> {
-  const wordsOf = (key: string) => key.split('/')[1]!.split('-');
+  const names = applications.map((key) => key.split('/')[1]!);
+  const wordsOf = (key: string) => {
+    const name = key.split('/')[1]!;
+    return name.includes('-') ? name.split('-') : [withoutSharedEnd(name, names)];
+  };
   const uses = groupBy(applications.flatMap(wordsOf), (word) => word);
-  const isOwn = (word: string) => word.length > 2 && uses.get(word)!.length === 1;
+  const isOwn = (word: string) => (word.length > 2 || /^[a-z]{2}$/.test(word)) && uses.get(word)!.length === 1;
   return new Map(
     applications.map((key) => [
       key,
@@ -91,6 +104,13 @@ export function inShort(pod: PodRecord, isCutOff: boolean, faults: ReadonlyMap<s
   if (unnoticed) return { ...made, tone: 'wait', state: t(`overview.${unnoticed}`) };
   if (pod.lost) return { ...made, tone: 'wait', state: t('overview.unheard') };
   return { ...made, state: suffix && !pod.owner ? t('overview.released') : suffix || made.state };
+}
+
+/** A state such as CrashLoopBackOff, without the last words that do not fit. */
+export function briefState(state: string, room: number): string {
+  const words = state.split(/(?<=[a-z])(?=[A-Z])(?!Off)/);
+  const wordings = words.map((_, at) => words.slice(0, words.length - at).join(''));
+  return firstFitting(wordings.slice(0, Math.max(1, words.length - 1)), room) ?? state;
 }
 
 export const ghostOf = (pod: PodRecord, isLesson: boolean): Box =>

@@ -15,9 +15,11 @@ from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import StepText
 from orrery.run.narration.stories.wording import as_sentence, both, duration, fitting, short
 from orrery.run.narration.stories.workload import FollowedWorkload, has_service
+from orrery.run.narration.subjects.phrases import measured, scales_to
 from orrery.run.words.reasons import clause
 
 MEASURES_NS = 50 * SECOND  # until the metrics, and the autoscaler's next check, reflect a change
+STORES_NS = SECOND // 5  # until the autoscaler has stored its measurement, and the Pods have changed
 _SETTLED = localized("Settled", "안정")
 _REASONS = (
     reasons.MetricsMissing, reasons.TargetUnusable, reasons.ScalingDisabled, reasons.ReplicasStabilized,
@@ -64,6 +66,7 @@ class AutoscalingTeller(CommandTeller):
     _replicas = 0
     _changed_ns = 0
     _has_grown = False  # then a low reading is only the lag of the measurements
+    topic = "load"
 
     @classmethod
     def takes(cls, sources: StorySources, write: PersonWrite) -> bool:
@@ -113,6 +116,8 @@ class AutoscalingTeller(CommandTeller):
         about = [f"object:{stored.id}", target.address]
         report = self.sources.inquire().report(stored.document, *_REASONS)
         reason = report.reason if report is not None else None
+        if now_ns - self._changed_ns >= STORES_NS:
+            self.story.close(now_ns)
         if target.wanted != self._replicas:
             self._rescaled(target, about)
         elif self.story.quiet_ns >= SECOND and len(self.story.steps) == 1:
@@ -156,7 +161,9 @@ class AutoscalingTeller(CommandTeller):
         key = "scaled"
         if self.story.has(key):
             key, title = "rescaled", localized("Again", "추가 조정")
-        self.story.tell(StepText(key, title, sentence, as_sentence(clause(reason)), about=about))
+        decision = measured(reading, scales_to(target.wanted)) if reading is not None else None
+        text = StepText(key, title, sentence, as_sentence(clause(reason)), about=about, decision=decision)
+        self.story.tell(text, is_open=True)
 
     def _stabilize(self, reason: reasons.ReplicasStabilized, about: list[str]) -> None:
         if not self.story.has("window") and not self._has_grown:

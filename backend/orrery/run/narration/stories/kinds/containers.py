@@ -11,7 +11,7 @@ from orrery.run.narration.stories.faults import ObservedFault
 from orrery.run.narration.stories.openings import InjectionTeller
 from orrery.run.narration.stories.phrases import BLOCKED, EVICTED, NOT_REPLACED, RECOVERED
 from orrery.run.narration.stories.sources import StorySources
-from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.story import BY_KUBELET, LiveStory, StepText
 from orrery.run.narration.stories.teller import FOLLOWS_NS
 from orrery.run.narration.stories.wording import both, called, duration, short
 from orrery.run.narration.stories.workload import workloads_of
@@ -19,6 +19,7 @@ from orrery.run.words import settings
 
 LOOP, HANG, LEAK = "crash-loop", "hang-container", "leak-memory"
 SETTLES_NS = SECOND  # until the stored status follows the container
+GROWS_NS = 30 * SECOND  # until a leak is plain to see
 _TITLES = {HANG: localized("Hung", "응답 없음"), LEAK: localized("Leaking", "메모리 누수")}
 _BACK_OFF = localized("Back-off", "백오프")
 
@@ -37,14 +38,16 @@ class ContainerTeller(InjectionTeller):
         self._about = [f"pod:{self._uid}"]
         self._restarted_ns: int | None = None
         self._ready_ns = 0
+        story.topic = "load" if fault.name == LEAK else ""
         self._owners = workloads_of(sources, [pod])
 
     @classmethod
     def accepts(cls, sources: StorySources, fault: ObservedFault) -> bool:
         return fault.hits_container and not fault.is_repair and _pod_of(sources, fault) is not None
 
-    def _tell(self, key: str, title: str, sentence: str, background: str = "") -> None:
-        self.story.tell(StepText(key, title, sentence, background, "wait", self._about))
+    def _tell(self, key: str, title: str, sentence: str, background: str = "", *, by_kubelet: bool = True) -> None:
+        by = BY_KUBELET if by_kubelet else ()
+        self.story.tell(StepText(key, title, sentence, background, "wait", self._about, by))
 
     def on_event(self, event: TraceEvent) -> None:
         super().on_event(event)
@@ -66,6 +69,7 @@ class ContainerTeller(InjectionTeller):
                     "A container that exceeds its CPU limit is only slowed down, but memory cannot be taken back.",
                     "CPU 한도를 넘은 컨테이너는 느려질 뿐이지만, 메모리는 회수할 수 없습니다.",
                 ),
+                by_kubelet=False,
             )
         elif event.state == "running":
             self._restarted_ns = event.time_ns
@@ -127,7 +131,7 @@ class ContainerTeller(InjectionTeller):
         elif lasts and self.fault.name == HANG:
             self._hang()
         elif lasts and self.fault.name == LEAK and not self.story.has("killed"):
-            self._leak(inquiry.memory_mib(pod).get(self._container))
+            self._leak()
         elif self._ready_ns and not (lasts and self.fault.name == LOOP) and self._has_settled():
             self._conclude(lasts)
         elif not lasts and self.story.quiet_ns > 30 * SECOND:
@@ -221,8 +225,8 @@ class ContainerTeller(InjectionTeller):
         harm = self.harm()
         self.story.block(StepText("hangs", BLOCKED, sentence, harm.texts[0] if harm else "", "bad", self._about))
 
-    def _leak(self, used_mib: int | None) -> None:
-        if self.story.quiet_ns < SETTLES_NS and not self.story.has("grows"):
+    def _leak(self) -> None:
+        if self.story.quiet_ns < GROWS_NS:
             return
         limit = dig(self._spec, "resources", "limits", "memory")
         sentence = (
@@ -237,8 +241,7 @@ class ContainerTeller(InjectionTeller):
                 "컨테이너에 메모리 한도가 없어 노드의 메모리가 부족해질 때까지 사용량이 늘 수 있습니다.",
             )
         )
-        used = localized("It uses {used} MiB.", "현재 {used} MiB입니다.", used=used_mib) if used_mib else ""
-        self._tell("grows", localized("Growing", "증가"), both(sentence, used))
+        self._tell("grows", localized("Growing", "증가"), sentence, by_kubelet=False)
 
     def _after_its_end(self, pod: Object | None) -> None:
         if dig(pod, "status", "reason") == "Evicted":

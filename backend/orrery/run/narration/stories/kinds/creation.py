@@ -8,7 +8,7 @@ from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.openings import CommandTeller
 from orrery.run.narration.stories.phrases import CREATE, DONE, STORED
 from orrery.run.narration.stories.sources import StorySources
-from orrery.run.narration.stories.story import StepText
+from orrery.run.narration.stories.story import BY_CONTROLLER, BY_KUBELET, BY_SCHEDULER, StepText
 from orrery.run.narration.stories.wording import names, pod_addresses, short
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
 
@@ -97,7 +97,11 @@ class CreationTeller(CommandTeller):
         first = self.workloads[0]
         if first.kind != "Pod" and first.pods and not self.story.has("pods"):
             sentence = _CREATES.get(first.kind, _COUNTS).filled({"pods": has_pods(first.wanted)})
-            self.story.tell(StepText("pods", localized("Pods created", "Pod 생성"), sentence, about=[first.address]))
+            title = localized("Pods created", "Pod 생성")
+            decision = first.counted(0) if first.wanted else None
+            self.story.tell(
+                StepText("pods", title, sentence, about=[first.address], by=BY_CONTROLLER, decision=decision)
+            )
         pods = [pod for each in self.workloads for pod in each.pods]
         followed = next((pod for pod in pods if uid_of(pod) == self.placement.followed), None)
         if followed is not None and node_name_of(followed) and self.story.has("filter"):
@@ -119,7 +123,8 @@ class CreationTeller(CommandTeller):
             "이를 바인딩이라고 합니다. etcd에 있는 Pod에 노드 이름이 기록됩니다.",
         )
         about = [*pod_addresses([pod]), f"host:{node_name_of(pod)}"]
-        self.story.tell(StepText("bind", localized("Bind", "바인딩"), sentence, background, about=about))
+        title = localized("Bind", "바인딩")
+        self.story.tell(StepText("bind", title, sentence, background, about=about, by=(*BY_SCHEDULER, "etcd")))
 
     def _placed(self, first: FollowedWorkload, pods: list[Object]) -> None:
         self.story.tell(placed(pods, first.wanted))
@@ -153,6 +158,7 @@ class CreationTeller(CommandTeller):
                     "kubelet이 보고합니다. {name}(이/가) {time} 만에 {node}에서 실행 중입니다.",
                     name=first.name, node=names(nodes_of(first.pods)), time=self.took,
                 ),
+                by=BY_KUBELET,
             )
         else:
             self.conclude_ready(_RUNNING)
@@ -174,7 +180,7 @@ def placed(pods: list[Object], count: int) -> StepText:
         )
     )
     sentence = form.filled({"node": short(first)})
-    return StepText("placed", localized("Placed", "배치"), sentence, about=pod_addresses(pods))
+    return StepText("placed", localized("Placed", "배치"), sentence, about=pod_addresses(pods), by=BY_SCHEDULER)
 
 
 def _start(event: SandboxChanged) -> StepText:
@@ -189,5 +195,6 @@ def _start(event: SandboxChanged) -> StepText:
         "런타임은 Pod에 주소를 주고, 노드에 이미지가 없으면 내려받습니다.",
     )
     return StepText(
-        "start", localized("Start", "시작"), sentence, background, about=[f"pod:{event.uid}", f"host:{node}"]
+        "start", localized("Start", "시작"), sentence, background, about=[f"pod:{event.uid}", f"host:{node}"],
+        by=BY_KUBELET,
     )

@@ -11,10 +11,12 @@ from orrery.run.narration.stories.obstacles import NO_CONTROLLERS, obstacle_of
 from orrery.run.narration.stories.openings import CommandTeller
 from orrery.run.narration.stories.phrases import BLOCKED, DELETE, DELETED, IS_GONE, REPLACED, WAITING
 from orrery.run.narration.stories.sources import StorySources
-from orrery.run.narration.stories.story import StepText
+from orrery.run.narration.stories.story import BY_CONTROLLER, StepText
 from orrery.run.narration.stories.teller import CONFIRMS_NS
 from orrery.run.narration.stories.wording import as_sentence, both, called, fitting, names, pod_addresses
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of, workloads_of
+from orrery.run.narration.subjects.phrases import decided
+from orrery.run.words.names import controller_name
 
 SLOW_STOP_NS = 6 * SECOND
 _GONE = localized("Gone", "사라짐")
@@ -93,6 +95,7 @@ class DeletionTeller(CommandTeller):
         if not new:
             return
         if not self.story.has("replaced"):
+            kept = sum(uid_of(pod) in self._known for pod in staying[0].active)
             self.story.tell(
                 StepText(
                     "replaced", REPLACED,
@@ -106,7 +109,8 @@ class DeletionTeller(CommandTeller):
                         "A deleted Pod never comes back. Its replacement is a new Pod, with a new address.",
                         "삭제된 Pod는 돌아오지 않습니다. 대체 Pod는 주소도 다른 새 Pod입니다.",
                     ),
-                    about=[staying[0].address, *pod_addresses(new)],
+                    about=[staying[0].address, *pod_addresses(new)], by=BY_CONTROLLER,
+                    decision=staying[0].counted(kept) if kept < staying[0].wanted else None,
                 )
             )
         if nodes_of(new):
@@ -127,6 +131,10 @@ class DeletionTeller(CommandTeller):
                     "각 오브젝트의 소유자는 metadata.ownerReferences에 적혀 있습니다.",
                 ),
                 about=[f"pod:{uid}" for uid in self._doomed],
+                decision=decided(
+                    controller_name("garbage-collector"), localized("an owner", "소유자"), localized("none", "없음"),
+                    localized("deletes {count}", "{count}개 삭제", count=len(self._doomed)),
+                ),
             )
         )
 

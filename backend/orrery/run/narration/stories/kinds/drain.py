@@ -5,6 +5,7 @@ from orrery.controllers.workloads.reasons import BudgetCounted
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import Object, controller_of, dig, is_deleting, name_of, node_name_of, uid_of
 from orrery.machinery.resources import PODS
+from orrery.records.stories import StepActor
 from orrery.run.diagnosis.chains.following import chain_of
 from orrery.run.diagnosis.chains.nodes import budgets_of, refusal_of
 from orrery.run.narration.stories.commands import PersonCommand, PersonWrite
@@ -12,12 +13,13 @@ from orrery.run.narration.stories.obstacles import StoryObstacle, answer_of, obs
 from orrery.run.narration.stories.openings import CommandTeller
 from orrery.run.narration.stories.phrases import BLOCKED, EVICTED, REFUSED
 from orrery.run.narration.stories.sources import StorySources
-from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.story import BY_CONTROLLER, LiveStory, StepText
 from orrery.run.narration.stories.teller import CONFIRMS_NS
 from orrery.run.narration.stories.wording import as_sentence, both, called, fitting, joined, names, pod_addresses, short
 from orrery.run.narration.stories.workload import FollowedWorkload, can_move, nodes_of, workloads_of
 
 GIVES_UP_NS = 3 * SECOND  # kubectl asks for its first eviction much sooner
+_BY_KUBECTL: tuple[StepActor, ...] = ("kubectl",)
 _DRAINED = localized("Drained", "드레인 완료")
 
 
@@ -31,6 +33,8 @@ def _node_of(sources: StorySources, command: PersonCommand) -> str:
 
 
 class DrainTeller(CommandTeller):
+    topic = "budget"
+
     def __init__(self, sources: StorySources, story: LiveStory, command: PersonCommand) -> None:
         self._node = _node_of(sources, command)
         self._blocked_at = 0  # how many Pods were evicted when a budget blocked the drain
@@ -107,7 +111,7 @@ class DrainTeller(CommandTeller):
                         pod=called(refused[0]),
                     ),
                     localized("kubectl asks again every 5 s.", "kubectl은 5초마다 다시 요청합니다."), "wait",
-                    pod_addresses(refused),
+                    pod_addresses(refused), _BY_KUBECTL,
                 )
             )
         self.tell_outage()
@@ -128,7 +132,7 @@ class DrainTeller(CommandTeller):
                         "The budget now has a Pod to spare, so kubectl's next attempt succeeds.",
                         "이제 PDB에 여유가 생겨 kubectl의 다음 축출 요청이 받아들여집니다.",
                     ),
-                    about=pod_addresses(new),
+                    about=pod_addresses(new), by=_BY_KUBECTL,
                 )
             )
         elif nodes_of(new) and not self.story.has("budget"):
@@ -141,7 +145,7 @@ class DrainTeller(CommandTeller):
                         "{total}개 중 {count}개가 축출되었습니다. Pod는 옮겨지지 않으므로 컨트롤러가 {nodes}에 새로 "
                         "만듭니다.", count=count, total=len(self._pods), nodes=names(nodes_of(new)),
                     ),
-                    about=pod_addresses(new),
+                    about=pod_addresses(new), by=(*_BY_KUBECTL, *BY_CONTROLLER),
                 )
             )
 
@@ -186,7 +190,7 @@ class DrainTeller(CommandTeller):
                 else localized("Relax it to continue.", "PDB를 완화하면 계속됩니다."),
             )
         background = answer_of(chain_of(inquiry, pod)[:2][-1:])
-        self.story.block(StepText("budget", BLOCKED, sentence, background, "bad", pod_addresses([pod])))
+        self.story.block(StepText("budget", BLOCKED, sentence, background, "bad", pod_addresses([pod]), _BY_KUBECTL))
 
     def _give_up(self, staying: list[Object]) -> None:
         bare = next((pod for pod in staying if controller_of(pod) is None), None)

@@ -7,6 +7,7 @@ from orrery.machinery.objects import (
     Object,
     condition_is_true,
     controller_of,
+    find_condition,
     is_deleting,
     node_name_of,
     pod_is_active,
@@ -19,10 +20,11 @@ from orrery.run.narration.stories.obstacles import NO_API, NO_CONTROLLERS
 from orrery.run.narration.stories.openings import InjectionTeller
 from orrery.run.narration.stories.phrases import BLOCKED, NOT_REPLACED, RECOVERED, REPLACED, RESULT, WAITING
 from orrery.run.narration.stories.sources import StorySources
-from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.story import BY_CONTROLLER, LiveStory, StepText
 from orrery.run.narration.stories.teller import CONFIRMS_NS, harm_sentence
 from orrery.run.narration.stories.wording import as_sentence, both, called, duration, fitting, names, pod_addresses
-from orrery.run.narration.stories.workload import can_move, workloads_of
+from orrery.run.narration.stories.workload import FollowedWorkload, can_move, workloads_of
+from orrery.run.narration.subjects.phrases import heartbeat_missed
 from orrery.run.words import settings
 from orrery.run.words.reasons import clause
 
@@ -163,10 +165,13 @@ class LostNodesTeller(InjectionTeller):
                             "노드 컨트롤러가 {name}(을/를) NotReady로 표시해, Service가 그곳의 Pod로 요청을 보내지 "
                             "않습니다.", name=names(self._nodes),
                         ),
-                        tone="wait", about=self._about,
-                    )
+                        tone="wait", about=self._about, by=("kube-proxy",),
+                        decision=heartbeat_missed(localized("sets NotReady", "NotReady 표시")),
+                    ),
+                    is_open=True,  # until the nodes' rules have followed
                 )
         elif self.story.quiet_ns >= SECOND_STEP_NS:
+            self.story.close(self.sources.now_ns)
             self.tell_outage()
             self._await_eviction(staying, nodes)
 
@@ -278,7 +283,8 @@ class LostNodesTeller(InjectionTeller):
             if not self.tell_obstacle():
                 self.story.end(StepText("result", RESULT, sentence, about=self._about))
             return
-        if new and ordered is None and not self.story.has("replaced"):
+        main = self._most_missed(new)
+        if main is not None and ordered is None and not self.story.has("replaced"):
             sentence = (
                 localized(
                     "The Pods are marked for deletion, so their controllers create replacements for other workers.",
@@ -298,7 +304,7 @@ class LostNodesTeller(InjectionTeller):
                     "다른 변경으로 {name}의 Pod가 삭제되어, 축출을 기다리지 않고 대체 Pod가 만들어집니다.",
                     name=self._name,
                 )
-            self.story.tell(StepText("replaced", REPLACED, sentence, about=pod_addresses(new)))
+            self.story.tell(self._replaced(sentence, main, new))
         if ordered is not None and is_deleting(ordered):
             if self.story.quiet_ns >= 5 * SECOND and self.sources.node(node_name_of(ordered)) is not None:
                 self.story.block(
@@ -315,6 +321,24 @@ class LostNodesTeller(InjectionTeller):
                 )
         elif (new or self._has_evicted) and self.is_over():
             self._conclude(is_evicted)
+
+    def _most_missed(self, new: list[Object]) -> FollowedWorkload | None:
+        """Returns the workload whose loss matters most, once it has a new Pod. Its controller may never create one, so
+        another workload is taken as soon as the scheduler has seen a new Pod."""
+        ranked = sorted(self.workloads, key=lambda each: (not self._is_missed(each), not each.is_served))
+        renewed = [each for each in ranked if any(uid_of(pod) not in self._known for pod in each.active)]
+        is_due = renewed[:1] == ranked[:1] or any(find_condition(pod, "PodScheduled") for pod in new)
+        return renewed[0] if renewed and is_due else None
+
+    def _is_missed(self, workload: FollowedWorkload) -> bool:
+        return any(self.sources.availability.is_missed(uid_of(pod)) for pod in workload.pods)
+
+    def _replaced(self, sentence: str, main: FollowedWorkload, new: list[Object]) -> StepText:
+        kept = sum(uid_of(pod) in self._known for pod in main.active)
+        return StepText(
+            "replaced", REPLACED, sentence, about=[main.address, *pod_addresses(new)], by=BY_CONTROLLER,
+            decision=main.counted(kept) if kept < main.wanted else None,
+        )
 
     def _conclude(self, is_evicted: bool) -> None:
         bare = [pod for pod in self._pods.values() if controller_of(pod) is None]

@@ -8,7 +8,7 @@ from orrery.run.narration.stories.obstacles import obstacle_of
 from orrery.run.narration.stories.openings import InjectionTeller
 from orrery.run.narration.stories.phrases import BLOCKED, RECOVERED, STILL_NOT_READY
 from orrery.run.narration.stories.sources import StorySources
-from orrery.run.narration.stories.story import LiveStory, StepText
+from orrery.run.narration.stories.story import BY_KUBELET, LiveStory, StepText
 from orrery.run.narration.stories.wording import both, fitting, names, pod_addresses
 from orrery.run.narration.stories.workload import can_move, workloads_of
 
@@ -59,7 +59,7 @@ class ReturningNodesTeller(InjectionTeller):
                         "kubelet이 그사이 삭제 대상이 된 {pods}를 발견하고 정리합니다.",
                         pods=has_pods(self._evicted),
                     ),
-                    about=pod_addresses(leaving),
+                    about=pod_addresses(leaving), by=BY_KUBELET,
                 )
             )
         is_cleaning = leaving and self.story.quiet_ns < BOOTS_NS
@@ -104,7 +104,7 @@ class ReturningNodesTeller(InjectionTeller):
                 name=names(self._nodes),
             )
         )
-        return StepText("ready", "Ready", sentence, about=self._about)
+        return StepText("ready", "Ready", sentence, about=self._about, by=BY_KUBELET)
 
     def _wait(self) -> None:
         if self.story.quiet_ns < BOOTS_NS and self.story.state == "running":

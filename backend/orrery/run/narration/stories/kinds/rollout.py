@@ -1,5 +1,7 @@
 """Somebody changes a workload's Pod template, restarts it, or rolls it back."""
 
+from dataclasses import replace
+
 from orrery.controllers.common.reports import has_pods
 from orrery.controllers.workloads import deployment_plan
 from orrery.controllers.workloads.reasons import RolloutPaused, UpdateOnDelete, UpdatePartitioned
@@ -9,8 +11,9 @@ from orrery.run.narration.stories.commands import PersonWrite
 from orrery.run.narration.stories.obstacles import StoryObstacle
 from orrery.run.narration.stories.openings import CommandTeller
 from orrery.run.narration.stories.phrases import DONE, OF_WORKLOAD, WAITING
+from orrery.run.narration.stories.resizing import SetResizing
 from orrery.run.narration.stories.sources import StorySources
-from orrery.run.narration.stories.story import StepText
+from orrery.run.narration.stories.story import BY_CONTROLLER, BY_KUBELET, StepText
 from orrery.run.narration.stories.wording import as_sentence, both, fitting, image_name, pod_addresses, short
 from orrery.run.narration.stories.workload import FollowedWorkload
 from orrery.run.words.reasons import clause
@@ -63,14 +66,17 @@ def _first_ready(workload: FollowedWorkload, pod: Object) -> StepText:
         )
     )
     return StepText(
-        "first", localized("First Pod ready", "첫 Pod 준비"), sentence, background, about=pod_addresses([pod])
+        "first", localized("First Pod ready", "첫 Pod 준비"), sentence, background, about=pod_addresses([pod]),
+        by=BY_KUBELET,
     )
 
 
 class RolloutTeller(CommandTeller):
     _first: dict[str, None]  # the uids of the Pods that were there at the beginning
+    _resizing: SetResizing
     _old_count = 0
     _had_set = False  # a ReplicaSet of the template existed already
+    topic = "replicas"
 
     @classmethod
     def takes(cls, sources: StorySources, write: PersonWrite) -> bool:
@@ -89,6 +95,7 @@ class RolloutTeller(CommandTeller):
             self._first = dict.fromkeys(map(uid_of, first.pods))
             self._old_count = len(self._split(first)[1])
             self._had_set = self._current_set(first) is not None
+            self._resizing = SetResizing(first)
 
     def opening(self) -> tuple[str, StepText]:
         write, name = self.writes[0], self.workloads[0].name
@@ -217,10 +224,11 @@ class RolloutTeller(CommandTeller):
             "레플리카가 {count}개일 때 전략이 허용하는 초과는 {surge}개(maxSurge), 부족은 "
             "{unavailable}개(maxUnavailable)입니다.", count=first.wanted, surge=surge, unavailable=unavailable,
         )
+        decision = self._resizing.decision(first, self._current_set(first))
         started = [pod for pod in new if uid_of(pod) not in self._first]
         ready = [pod for pod in started if self.sources.is_ready(pod)]
         if started and not self.story.has("set"):
-            self.story.tell(self._new_set(first, limits))
+            self.story.tell(replace(self._new_set(first, limits), decision=decision))
         elif not started and len(old) < self._old_count and len(new) >= first.wanted:
             self.story.tell(
                 StepText(
@@ -230,14 +238,15 @@ class RolloutTeller(CommandTeller):
                         "newer version.",
                         "이전 ReplicaSet에 Pod가 그대로 있어, 컨트롤러는 새 버전의 Pod만 제거합니다.",
                     ),
-                    about=[first.address],
+                    about=[first.address], decision=decision,
                 )
             )
         if self.story.has("at-once"):
             return
         is_scaled_down = not old and self._old_count > 0 and not self._wants_old_pods(first)
         if is_scaled_down and not ready and len(first.ready) < first.wanted:
-            self.story.tell(StepText("at-once", localized("Removed", "제거"), _AT_ONCE, limits, about=[first.address]))
+            title = localized("Removed", "제거")
+            self.story.tell(StepText("at-once", title, _AT_ONCE, limits, about=[first.address], decision=decision))
         elif ready and not self.story.has("first"):
             self.story.tell(_first_ready(first, ready[0]))
         elif ready and len(old) < self._old_count and first.wanted > 1:
@@ -258,7 +267,9 @@ class RolloutTeller(CommandTeller):
                 "gone": str(self._old_count - len(old)),
                 "all": str(self._old_count),
             }
-            self.story.tell(StepText("each", _ONE_BY_ONE, rule.filled(counts), limits, about=[first.address]))
+            self.story.tell(
+                StepText("each", _ONE_BY_ONE, rule.filled(counts), limits, about=[first.address], decision=decision)
+            )
 
     def _wants_old_pods(self, first: FollowedWorkload) -> bool:
         current = uid_of(self._current_set(first) or {})
@@ -284,6 +295,7 @@ class RolloutTeller(CommandTeller):
         )
 
     def _recreate(self, first: FollowedWorkload, new: list[Object], old: list[Object]) -> None:
+        decision = self._resizing.decision(first, self._current_set(first))
         if new:
             self.story.tell(
                 StepText(
@@ -292,7 +304,7 @@ class RolloutTeller(CommandTeller):
                         "No old Pod is left, so the new ReplicaSet starts all its Pods at once.",
                         "이전 Pod가 모두 사라져 새 ReplicaSet이 Pod를 한꺼번에 시작합니다.",
                     ),
-                    about=[first.address],
+                    about=[first.address], decision=decision,
                 )
             )
         elif len(old) < self._old_count:
@@ -303,7 +315,7 @@ class RolloutTeller(CommandTeller):
                         "The strategy is Recreate, so all old Pods have to stop before the first new one starts.",
                         "전략이 Recreate여서 이전 Pod가 모두 종료된 뒤에야 새 Pod가 시작됩니다.",
                     ),
-                    tone="wait", about=[first.address],
+                    tone="wait", about=[first.address], decision=decision,
                 )
             )
 
@@ -325,7 +337,7 @@ class RolloutTeller(CommandTeller):
             )
         )
         counts = {"ready": sum(map(self.sources.is_ready, new)), "wanted": first.wanted}
-        self.story.tell(StepText("each", _ONE_BY_ONE, rule.filled(counts), about=[first.address]))
+        self.story.tell(StepText("each", _ONE_BY_ONE, rule.filled(counts), about=[first.address], by=BY_CONTROLLER))
 
     def stuck(self, workload: FollowedWorkload, obstacle: StoryObstacle) -> str:
         sentence = localized(

@@ -31,6 +31,7 @@ def replicas_of(document: Object | None) -> int:
 
 class ScalingTeller(CommandTeller):
     _before: dict[str, None]  # the Pods that were active, by uid
+    topic = "replicas"
 
     @classmethod
     def takes(cls, sources: StorySources, write: PersonWrite) -> bool:
@@ -88,9 +89,9 @@ class ScalingTeller(CommandTeller):
                         "The {kind} controller wants {wanted} and counts {found}, so it asks the API server for "
                         "{missing} more.",
                         "{wanted}가 필요한데 현재 {found}개여서 {kind} 컨트롤러가 {missing}개를 더 요청합니다.",
-                        kind=_counter(first), wanted=has_pods(first.wanted), found=len(self._before), missing=missing,
+                        kind=first.counter, wanted=has_pods(first.wanted), found=len(self._before), missing=missing,
                     ),
-                    about=[first.address, *pod_addresses(new)],
+                    about=[first.address, *pod_addresses(new)], decision=first.counted(len(self._before)),
                 )
             )
         if nodes_of(new):
@@ -100,7 +101,7 @@ class ScalingTeller(CommandTeller):
         sentence = localized(
             "The {kind} controller counts {found} and wants {wanted}, so it deletes {surplus}.",
             "{found}가 있는데 목표는 {wanted}개여서 {kind} 컨트롤러가 {surplus}개를 삭제합니다.",
-            kind=_counter(first), found=has_pods(len(self._before)), wanted=first.wanted, surplus=surplus,
+            kind=first.counter, found=has_pods(len(self._before)), wanted=first.wanted, surplus=surplus,
         )
         background = localized(
             "A deleted Pod stops receiving requests, and gets some time to shut down.",
@@ -109,7 +110,8 @@ class ScalingTeller(CommandTeller):
         about = [first.address, *pod_addresses(first.leaving)]
         self.story.tell(
             StepText(
-                "counted", localized("Too many", "초과"), both(sentence, self._rule(first)), background, about=about
+                "counted", localized("Too many", "초과"), both(sentence, self._rule(first)), background, about=about,
+                decision=first.counted(len(self._before)),
             )
         )
 
@@ -120,7 +122,3 @@ class ScalingTeller(CommandTeller):
         facts = (self.sources.facts.last(f"pod:{uid}", "deleted") for uid in self._before)
         reason = next((fact.reason for fact in facts if fact is not None), None)
         return as_sentence(DELETED_FIRST[reason.rule]) if isinstance(reason, TooManyPods) and reason.rule else ""
-
-
-def _counter(workload: FollowedWorkload) -> str:
-    return "ReplicaSet" if workload.kind == "Deployment" else workload.kind
