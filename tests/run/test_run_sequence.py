@@ -26,7 +26,9 @@ class RunDriver:
         self.world = Simulation(7, default_config())
         self.history = EventHistory(self.world.kernel)
         projections = self.world.projections
-        self.sequences = Sequences(self.world.kernel, self.history, projections.flows, projections.watch_requests)
+        self.sequences = Sequences(
+            self.world.kernel, self.history, projections.flows, projections.watch_requests, projections.outlines
+        )
         self.run(2)
         self.flow = self.world.actions.apply(list(documents))
 

@@ -28,6 +28,19 @@ class SequenceStep(Model):
     label: DisplayText
 
 
+class OutlineEntry(Model):
+    """One of a flow's main messages, or (without a protocol) something that one component does."""
+
+    event: int
+    shown_ns: int               # when a story shows it: at its time, or a few microseconds later
+    source: str                 # a role as in a hop, or a component's id
+    target: str
+    protocol: ProtocolName | None
+    label: DisplayText          # "create Pod", "no node fits"
+    failed: bool
+    is_answer: bool
+
+
 class LectureStep(Model):
     number: int                 # 1 to 16, as in the lecture
     event: int
@@ -52,3 +65,4 @@ class SequenceReply(Model):
     opened: tuple[SequenceStep, ...]    # the older requests that opened the watches of steps 7 and 12
     outcomes: tuple[MessageOutcome, ...]       # of dropped and delayed messages, in order
     pods: tuple[PodCreation, ...]
+    outline: tuple[OutlineEntry, ...] = ()

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 e176774f24738259c551557c820bf20c8e6a4580f8d4f31ade8d35d495c3c213
+// schema sha256 ffea0bcb571bb6256c540ba5cbe71c46a12e607cb00d94978fc5556d5e519495
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -4675,6 +4675,23 @@ export interface OpenRequest {
   text: string;
 }
 /**
+ * One of a flow's main messages, or (without a protocol) something that one component does.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "OutlineEntry".
+ */
+export interface OutlineEntry {
+  event: number;
+  failed: boolean;
+  is_answer: boolean;
+  label: Words | string;
+  protocol:
+    ("api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp") | null;
+  shown_ns: number;
+  source: string;
+  target: string;
+}
+/**
  * GET /api/lesson/vote: this device's option in each round of the current question.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -5149,6 +5166,7 @@ export interface SequenceReply {
   more: boolean;
   opened: SequenceStep[];
   outcomes: MessageOutcome[];
+  outline: OutlineEntry[];
   pods: PodCreation[];
   steps: SequenceStep[];
   upto: number;

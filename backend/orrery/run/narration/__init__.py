@@ -7,4 +7,5 @@
     summaries/  the headline, the list of problems and the closing line
     moments/    the moments of the Overview's animations
     sequence    a flow as a sequence diagram
+    outline     its main messages, between roles
 """

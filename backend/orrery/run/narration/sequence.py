@@ -38,6 +38,7 @@ from orrery.run.events.pod_creation import PodCreations
 from orrery.run.events.titles import title
 from orrery.run.facts.messages.flows import Flows
 from orrery.run.facts.messages.watch_requests import WatchRequests
+from orrery.run.narration.outline import Outlines
 from orrery.scheduler.events import SchedulingDecision
 
 LOCAL_STEPS: tuple[type[TraceEvent], ...] = (
@@ -51,11 +52,14 @@ FLOWS_KEPT = 4
 class Sequences:
     """The flows of one run as sequence diagrams. Raises KeyError for an unknown flow."""
 
-    def __init__(self, kernel: Kernel, history: EventHistory, flows: Flows, watches: WatchRequests) -> None:
+    def __init__(
+        self, kernel: Kernel, history: EventHistory, flows: Flows, watches: WatchRequests, outlines: Outlines
+    ) -> None:
         self._kernel = kernel
         self._history = history
         self._flows = flows
         self._watches = watches
+        self._outlines = outlines
         self._read: OrderedDict[int, _Flow] = OrderedDict()
 
     def reply(self, flow: int, after: int = 0) -> SequenceReply:
@@ -75,6 +79,7 @@ class Sequences:
             flow=record, whole=read.first == flow, upto=cut[-1].event if len(cut) < len(steps) else read.upto,
             more=len(cut) < len(steps), steps=tuple(cut), opened=read.opened(),
             outcomes=(*read.outcomes, *read.overdue(self._kernel.now_ns)), pods=read.pods(),
+            outline=self._outlines.of(flow),
         )
 
 

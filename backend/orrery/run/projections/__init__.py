@@ -71,6 +71,7 @@ from orrery.run.facts.workloads.pods_and_nodes import Workloads
 from orrery.run.guard import part_of
 from orrery.run.narration.flows.progress import FlowProgress
 from orrery.run.narration.moments import Moments
+from orrery.run.narration.outline import Outlines
 from orrery.run.narration.stories.following import Stories
 from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.subjects.policies import WorkloadPolicies
@@ -137,6 +138,7 @@ class Projections:
         self.flows = self._add(Flows, store)
         self.hops = self._add(Hops, store, kernel)
         self.moments = self._add(Moments, store, kernel, self.objects, self.flows, self.hops, self.availability).log
+        self.outlines = self._add(Outlines, self.hops, self.moments)
         self._add(StandingWatches, store)
         self.etcd_activity = self._add(EtcdActivity)
         self.marks = self._add(Marks, store, self.objects)

@@ -24,8 +24,10 @@ def sequence(flow: int, live_run: LiveRun, after: Annotated[int, Field(ge=0)] = 
     need_shown_flow(live_run, flow)
     sequences = known.get(live_run)
     if sequences is None:
-        flows, watches = live_run.projections.flows, live_run.projections.watch_requests
-        sequences = known[live_run] = Sequences(live_run.kernel, live_run.history, flows, watches)
+        projections = live_run.projections
+        sequences = known[live_run] = Sequences(
+            live_run.kernel, live_run.history, projections.flows, projections.watch_requests, projections.outlines
+        )
     try:
         return sequences.reply(flow, after)
     except KeyError:

@@ -10,6 +10,7 @@ from orrery.records.moments import MomentKind, NodeResult
 from orrery.records.texts import localize
 from orrery.run.words.names import cut, pod_name
 from orrery.run.words.scheduling import refusal_words, scorer_words
+from orrery.run.words.states import NO_NODE_FITS
 from orrery.scheduler.events import SchedulingDecision
 from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.scheduler.reporting.why import deciding_scores
@@ -62,7 +63,7 @@ def _filters(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> 
 
 def _without_node(decision: SchedulingDecision) -> DecisionPart:
     if decision.preemption is None:
-        return DecisionPart("refused", {"label": localized("no node fits", "맞는 노드 없음"), "is_last": True})
+        return DecisionPart("refused", {"label": NO_NODE_FITS, "is_last": True})
     node, victims = decision.preemption.node, [pod_name(each.pod) for each in decision.preemption.victims]
     named = ", ".join(victims[:MOST_VICTIMS]) + f" +{len(victims) - MOST_VICTIMS}" * (len(victims) > MOST_VICTIMS)
     evicts = localized("evicts {victims}", "{victims} 축출", victims=named)
