@@ -1,4 +1,4 @@
-"""The sequence diagram shows the lecture's sixteen messages live, their causes, and the past, and can be exported."""
+"""The sequence diagram shows a story by role, or all messages with their causes. It follows the past, and exports."""
 
 import re
 from pathlib import Path
@@ -22,6 +22,11 @@ def _reached(stage: Stage) -> int:
     return count
 
 
+def _current_step(stage: Stage) -> list[str]:
+    titles: list[str] = stage.page.locator("[aria-current=step] [data-testid=outline-title]").all_inner_texts()
+    return titles
+
+
 def _export(stage: Stage, kind: str) -> str:
     stage.part("sequence-export").click()
     with stage.page.expect_download() as download:
@@ -34,17 +39,45 @@ def test_the_lectures_sixteen_messages_are_shown_live_and_exported(stage: Stage)
     stage.go("sequence")
     stage.server.real_time()
     _, reply = stage.server.post("/api/apply", {"text": SOLO})
-    stage.advance_until("all sixteen have happened", lambda: _reached(stage) == 16)
+    stage.advance_until("the story has ended", lambda: _current_step(stage) == ["Running"])
+    stage.pause()
+    _follow_the_story(stage)
+    stage.part("sequence-all").click()
+    stage.wait("all sixteen have happened", lambda: _reached(stage) == 16)
     stage.expect(
         lambda: stage.part("sequence-view").get_attribute("data-flow") == str(reply["flow"]), "the flow in focus"
     )
-    stage.pause()
     _, told = stage.server.get(f"/api/sequence/{reply['flow']}")
     event = {step["number"]: step["event"] for step in told["pods"][0]["steps"]}
     _follow_sideways(stage, told)
     _choose(stage, told, event)
     _look_back(stage, told, event)
     _take_away(stage, told)
+    _open_links(stage, reply["flow"], event[9])
+
+
+def _follow_the_story(stage: Stage) -> None:
+    """The lecture's lanes and messages are grouped by step, and later ones disappear when somebody steps back."""
+    rows, lanes = stage.part("outline-row"), stage.part("outline-lane")
+    stage.wait("the lecture's messages are shown", lambda: rows.count() == 16)
+    roles = ["kubectl", "API server", "etcd", "Scheduler", "kubelet", "Container runtime"]
+    stage.expect(lambda: lanes.all_inner_texts() == roles)
+    assert stage.violations("[data-testid=sequence-view]") == []
+    assert "Note over p1,p6: 4. Bind\n    p4->>p2: Bind Pod to node\n" in _export(stage, "mermaid")
+    stage.part("outline-title").nth(2).click()
+    stage.wait("the third step is held", lambda: _current_step(stage) == ["Score"])
+    stage.expect(lambda: rows.last.inner_text() == "Select best node" and lanes.all_inner_texts() == roles)
+    stage.part("back-to-live").click()
+    stage.wait("all messages are shown again", lambda: rows.count() == 16)
+
+
+def _open_links(stage: Stage, flow: int, event: int) -> None:
+    """A link to a flow opens its story, and a link to an event opens all messages."""
+    stage.go("raft")
+    stage.page.evaluate(f"location.hash = '#/sequence?flow={flow}'")
+    stage.wait("the story is shown", lambda: _current_step(stage) == ["Running"])
+    stage.page.evaluate(f"location.hash = '#/sequence?event={event}'")
+    stage.page.locator(f"[role=option][data-event='{event}'][aria-selected=true]").wait_for()
 
 
 def _follow_sideways(stage: Stage, told: dict[str, Any]) -> None:
@@ -70,7 +103,7 @@ def _choose(stage: Stage, told: dict[str, Any], event: dict[int, int]) -> None:
     shown = stage.page.locator("[data-number]").evaluate_all("rows => rows.map((row) => Number(row.dataset.number))")
     assert sorted(shown) == list(range(1, 17)) and shown.index(6) < shown.index(1) < shown.index(16)
     stage.save_screenshots("9-sequence-sixteen")
-    stage.part("sequence-all").click()
+    stage.part("sequence-lecture").click()
     stage.part("sequence-sixteen").locator("button").nth(8).click()
     binding = next(step for step in told["steps"] if step["event"] == event[9])
     stage.wait("the inspector shows the binding", lambda: binding["label"] in stage.text("inspector-title"))

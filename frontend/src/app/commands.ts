@@ -30,15 +30,15 @@ export interface Command {
 
 const savePicture = (format: 'svg' | 'png') => attempt(import('../pictures/picture').then((module) => module.savePicture(format)));
 
-/** The Overview plays its creation. */
+/** The Overview or the Sequence view plays its creation. */
 export function startPod(): unknown {
-  route.go('overview');
+  if (route.view !== 'sequence') route.go('overview');
   if (store.live && store.pace.paused) playOrPause();
   return apply(samplePod(freshPod(new Set([...store.table('pod').values()].map(({ name }) => name)))));
 }
 
 const commands = {
-  'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'faults', run: () => (['stage', 'sequence'].includes(route.view) ? sixteenMessages.begin() : startPod()) },
+  'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'faults', run: () => (route.view === 'stage' ? sixteenMessages.begin() : startPod()) },
   'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'faults', run: (event) => activate({ label: t('top.deploy'), command: { id: 'run-deployment', of: 'cluster' } }, anchorOf(event)) },
   'cluster-menu': { word: 'act.clusterMenu', icon: 'plus', need: 'faults', run: (event) => (menu.open = { at: anchorOf(event), subject: CLUSTER }) },
   'start-over': { word: 'act.startOver', icon: 'again', need: 'present', run: () => (dialogs.runs = true) },

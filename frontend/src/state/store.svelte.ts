@@ -142,8 +142,9 @@ export class Store {
   endTables = $state.raw<readonly Tables[]>([]);
   /** The page shows the narrating line, and no lesson or exercise. */
   tellsStories = $state(false);
-  /** The picture on the screen can play moments. */
-  private playsMoments = $state(false);
+  /** How many pictures on the screen can play moments. */
+  private momentPlayers = $state(0);
+  private readonly playsMoments = $derived(this.momentPlayers > 0);
   private showsNoMessages = false;
   readonly isCinematic = $derived(!this.prepared && this.pace.mode === 'cinematic' && !this.pace.every_message);
   private readonly animates = $derived(this.playsMoments && this.isCinematic);
@@ -235,12 +236,12 @@ export class Store {
 
   /** For a picture that plays moments. Returns a function to call when it does so no more. */
   playMoments(): () => void {
-    const set = (plays: boolean) => {
-      this.playsMoments = plays;
+    const add = (players: number) => {
+      this.momentPlayers += players;
       this.tellSeen();
     };
-    set(true);
-    return () => set(false);
+    add(1);
+    return () => add(-1);
   }
 
   /** A view in which no message travels needs no slow motion either. */

@@ -9,6 +9,7 @@ import { inside } from './en/inside';
 import { legacy } from './en/legacy';
 import { objects } from './en/objects';
 import { rights } from './en/rights';
+import { sequence } from './en/sequence';
 import { subject } from './en/subject';
 import { ko } from './ko';
 import { charts as chartsInKorean } from './ko/charts';
@@ -20,6 +21,7 @@ import { inside as insideInKorean } from './ko/inside';
 import { legacy as legacyInKorean } from './ko/legacy';
 import { objects as objectsInKorean } from './ko/objects';
 import { rights as rightsInKorean } from './ko/rights';
+import { sequence as sequenceInKorean } from './ko/sequence';
 import { subject as subjectInKorean } from './ko/subject';
 
 const english = {
@@ -32,6 +34,7 @@ const english = {
   ...legacy,
   ...objects,
   ...rights,
+  ...sequence,
   ...subject,
 };
 const korean: Record<keyof typeof english, string> = {
@@ -44,6 +47,7 @@ const korean: Record<keyof typeof english, string> = {
   ...legacyInKorean,
   ...objectsInKorean,
   ...rightsInKorean,
+  ...sequenceInKorean,
   ...subjectInKorean,
 };
 Object.assign(en, english);

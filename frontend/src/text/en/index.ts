@@ -27,7 +27,7 @@ import type { subject } from './subject';
 import { saved } from './saved';
 import { scenes } from './scenes';
 import { scheduling } from './scheduling';
-import { sequence } from './sequence';
+import type { sequence } from './sequence';
 import { services } from './services';
 import { shell } from './shell';
 import { stage } from './stage';
@@ -55,7 +55,6 @@ export const en = {
   ...saved,
   ...scenes,
   ...scheduling,
-  ...sequence,
   ...services,
   ...shell,
   ...stage,
@@ -66,4 +65,4 @@ export const en = {
 } as const;
 
 /** With those of `../later.ts`. */
-export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof clip & typeof events & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights & typeof subject);
+export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof clip & typeof events & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights & typeof subject & typeof sequence);

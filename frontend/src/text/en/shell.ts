@@ -12,6 +12,8 @@ export const shell = {
   'view.applications': 'Applications',
   'view.pictures': 'Pictures',
   'view.sequence': 'Sequence',
+  'lesson.start': 'Create one Pod',
+  'lesson.hint': 'Creates one Pod and follows it through the cluster. The Machines view lists the 16 main messages',
   'view.raft': 'Raft',
   'view.scheduling': 'Scheduling',
   'view.explain': 'Explain',

@@ -18,7 +18,6 @@ import { raft } from './raft';
 import { saved } from './saved';
 import { scenes } from './scenes';
 import { scheduling } from './scheduling';
-import { sequence } from './sequence';
 import { services } from './services';
 import { shell } from './shell';
 import { stage } from './stage';
@@ -46,7 +45,6 @@ export const ko: Record<keyof typeof en, string> = {
   ...saved,
   ...scenes,
   ...scheduling,
-  ...sequence,
   ...services,
   ...shell,
   ...stage,

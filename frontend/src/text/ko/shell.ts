@@ -12,6 +12,8 @@ export const shell = {
   'view.applications': '애플리케이션',
   'view.pictures': '그림',
   'view.sequence': '시퀀스',
+  'lesson.start': 'Pod 하나 만들기',
+  'lesson.hint': 'Pod 하나를 만들고 그 과정을 보여 줍니다. 머신 화면에서는 주요 메시지 16개를 나열합니다',
   'view.raft': 'Raft',
   'view.scheduling': '스케줄링',
   'view.explain': '배치 분석',

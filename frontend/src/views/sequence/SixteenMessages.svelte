@@ -6,6 +6,7 @@
   import { shortLabel } from '../../pictures/stage/words';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
+  import '../../text/later';
   import { ENDS } from './lecture';
   import { sixteenMessages } from './sixteenMessagesState.svelte';
 

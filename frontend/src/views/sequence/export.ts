@@ -7,27 +7,35 @@ import type { Diagram } from './layout';
 import { mermaidOf } from './mermaid';
 import type { Sequence } from './model';
 import { svgOf } from './svg';
-import { foldWords, headOf } from './words';
+import { foldWords } from './words';
 
 const gap = (ns: number) => t('sequence.gap', { time: durationText(ns) });
 
-export function mermaidText(sequence: Sequence, diagram: Diagram, title: string): string {
+/** A diagram that is laid out for slides. */
+export interface Exported {
+  sequence: Sequence;
+  diagram: Diagram;
+  /** The name and host of a lifeline. */
+  head: (id: string) => { name: string; host: string };
+  /** The instants that it spans. */
+  span: readonly [number, number];
+}
+
+export function mermaidText({ sequence, diagram, head }: Exported, title: string): string {
   return mermaidOf(sequence, diagram, diagram.rows.length, {
     title,
-    name: (id) => Object.values(headOf(id)).filter(Boolean).join(' '),
+    name: (id) => Object.values(head(id)).filter(Boolean).join(' '),
     gap,
     fold: foldWords,
   });
 }
 
-export function svgText(sequence: Sequence, diagram: Diagram, title: string, theme: Theme): string {
-  const { rows } = diagram;
-  const [from, to] = [rows[0]?.tNs ?? 0, rows.at(-1)?.tNs ?? 0];
-  const subtitle = [store.run?.cluster, `${clockText(from)} – ${clockText(to)}`].filter(Boolean).join(' · ');
-  return svgOf(sequence, diagram, rows.length, coloursOf(theme), {
+export function svgText({ sequence, diagram, head, span }: Exported, title: string, theme: Theme): string {
+  const subtitle = [store.run?.cluster, span.map(clockText).join(' – ')].filter(Boolean).join(' · ');
+  return svgOf(sequence, diagram, diagram.rows.length, coloursOf(theme), {
     title,
     subtitle,
-    head: headOf,
+    head,
     gap,
     fold: foldWords,
     took: durationText,

@@ -16,7 +16,7 @@ export const GAP_HEIGHT = 30;
 export const ARROW = 30;
 export const BAR = 10;
 const GAP_NS = 20_000_000;
-const MARGIN = 64;
+export const MARGIN = 64;
 /** The space above the first row. */
 const TOP = 8;
 const TEXT = 16;
@@ -52,6 +52,8 @@ export interface StepRow extends Line {
   label: Label;
   /** For an answer: the response time of the call. */
   tookNs: number | null;
+  /** Set for a row that stands for several messages, which have no single outcome. */
+  isLost?: boolean;
 }
 
 export interface FoldRow extends Line {
@@ -65,6 +67,8 @@ export interface FoldRow extends Line {
 export interface GapRow extends Line {
   kind: 'gap';
   ns: number;
+  /** The title of a story's step, shown in place of the time. */
+  title?: string;
 }
 
 export type Row = StepRow | FoldRow | GapRow;
@@ -222,7 +226,7 @@ function placeRows(steps: readonly SequenceStep[], folds: ReadonlyMap<number, st
   return rows;
 }
 
-function stepRow(step: SequenceStep, y: number, options: Options, x: ReadonlyMap<string, number>, width: number): StepRow {
+export function stepRow(step: SequenceStep, y: number, options: Pick<Options, 'numbers' | 'words'>, x: ReadonlyMap<string, number>, width: number): StepRow {
   const x1 = x.get(step.source)!;
   const x2 = x.get(step.target)!;
   const number = options.numbers.get(step.event) ?? 0;

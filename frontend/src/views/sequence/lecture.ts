@@ -22,7 +22,7 @@ export const ENDS: readonly (readonly [End, End])[] = [
 ];
 
 /** Watches that were opened before the Pod was created. Each is shown after the message that precedes it in the lecture. */
-const OPENED_BEFORE = [6, 11];
+export const OPENED_BEFORE = [6, 11];
 
 /** How many messages were sent, counted from the first one up to the first gap. `happened`: whether a message was sent. */
 export function reached(happened: (number: number) => boolean): number {

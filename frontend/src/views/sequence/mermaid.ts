@@ -16,12 +16,13 @@ export function mermaidOf(sequence: Sequence, diagram: Diagram, count: number, w
   const alias = new Map(diagram.lifelines.map((line, index) => [line.id, `p${index + 1}`]));
   const ids = diagram.lifelines.map((line) => line.id);
   for (const id of ids) lines.push(`    participant ${alias.get(id)} as ${escaped(words.name(id))}`);
+  if (ids.length === 0) return `${lines.join('\n')}\n`;
   const whole = diagram.bars.filter((bar) => bar.to !== null && bar.to < count && isAnswer((diagram.rows[bar.to] as StepRow).step));
   const begins = new Set(whole.map((bar: Bar) => bar.from));
   const ends = new Set(whole.map((bar: Bar) => bar.to));
   const over = (from: string, to: string, text: string) => lines.push(`    Note over ${from === to ? from : `${from},${to}`}: ${escaped(text)}`);
   for (const [index, row] of diagram.rows.slice(0, count).entries()) {
-    if (row.kind === 'gap') over(alias.get(ids[0]!)!, alias.get(ids.at(-1)!)!, words.gap(row.ns));
+    if (row.kind === 'gap') over(alias.get(ids[0]!)!, alias.get(ids.at(-1)!)!, row.title ?? words.gap(row.ns));
     else if (row.kind === 'fold') {
       if (row.open) continue;
       const inside = diagram.lifelines.filter((line) => line.x >= row.x1 && line.x <= row.x2);
@@ -29,7 +30,7 @@ export function mermaidOf(sequence: Sequence, diagram: Diagram, count: number, w
       over(alias.get(inside[0]!.id)!, alias.get(inside.at(-1)!.id)!, words.fold(row.members[0]!.protocol!, row.members.length, last.arrives_ns - row.tNs));
     } else {
       const { step, label } = row;
-      const dropped = sequence.outcomes.get(step.message)?.at(-1)?.state === 'dropped';
+      const dropped = row.isLost ?? sequence.outcomes.get(step.message)?.at(-1)?.state === 'dropped';
       const arrow = dropped ? (isAnswer(step) ? '--x' : '-x') : isAnswer(step) ? '-->>' : step.part === 'item' || step.part === 'datagram' ? '-)' : '->>';
       const bar = begins.has(index) ? '+' : ends.has(index) ? '-' : '';
       lines.push(`    ${alias.get(step.source)}${arrow}${bar}${alias.get(step.target)}: ${escaped((label.number ? `${label.number}. ` : '') + label.text)}`);

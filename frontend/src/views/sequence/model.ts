@@ -20,6 +20,7 @@ export class Sequence {
   upto = 0;
   whole = true;
   pods: SequenceReply['pods'] = [];
+  outline: SequenceReply['outline'] = [];
   outcomes = new Map<number, MessageOutcome[]>();
   /** How many of `steps` belong to those earlier watches. */
   openedBefore = 0;
@@ -39,6 +40,7 @@ export class Sequence {
     next.upto = reply.upto;
     next.whole = reply.whole;
     next.pods = reply.pods;
+    next.outline = reply.outline ?? []; // recordings of earlier releases have none
     for (const outcome of reply.outcomes) {
       const known = next.outcomes.get(outcome.message);
       if (known) known.push(outcome);

@@ -38,7 +38,7 @@ export class SequenceSource {
 
   private async ask(key: string, flow: number): Promise<void> {
     this.timer = null;
-    if (this.asking) return;
+    if (this.asking) return void (this.timer = setTimeout(() => void this.ask(key, flow), this.pauseMs));
     this.asking = true;
     this.askedAt = performance.now();
     try {

@@ -54,7 +54,7 @@ export function svgOf(sequence: Sequence, diagram: Diagram, count: number, colou
     parts.push(`<rect x="${r(bar.x - BAR / 2)}" y="${r(from)}" width="${BAR}" height="${r(to - from)}" rx="2" fill="${c('--chip')}" stroke="${c('--line-strong')}" stroke-width="1.5"/>`);
   }
   for (const row of seen) {
-    if (row.kind === 'gap') gap(row.y, row.ns);
+    if (row.kind === 'gap') gap(row.y, row.title ?? words.gap(row.ns));
     else if (row.kind === 'fold') fold(row);
     else step(row);
   }
@@ -72,8 +72,7 @@ export function svgOf(sequence: Sequence, diagram: Diagram, count: number, colou
   parts.push('</svg>');
   return `${parts.join('\n')}\n`;
 
-  function gap(y: number, ns: number): void {
-    const content = words.gap(ns);
+  function gap(y: number, content: string): void {
     const w = textWidth(content) + 28;
     parts.push(`<path d="M16 ${r(y + GAP_HEIGHT / 2)}H${r(diagram.width - 16)}" stroke="${c('--line')}" stroke-width="1.5" stroke-dasharray="8 6"/>`);
     parts.push(`<rect x="${r(diagram.width / 2 - w / 2)}" y="${r(y + 2)}" width="${r(w)}" height="${GAP_HEIGHT - 4}" rx="13" fill="${c('--ground')}"/>`);
@@ -92,7 +91,7 @@ export function svgOf(sequence: Sequence, diagram: Diagram, count: number, colou
 
   function step(row: StepRow): void {
     const outcome = sequence.outcomes.get(row.step.message)?.at(-1);
-    const lost = outcome?.state === 'dropped';
+    const lost = row.isLost ?? outcome?.state === 'dropped';
     const held = outcome?.state === 'delayed' && outcome.arrives_ns === null;
     const arrow: Arrow = arrowOf(row, lost || held ? sequence.stateAt(row.step, Infinity).share : 1, lost || held);
     const colour = row.step.protocol ? c(PROTOCOLS[row.step.protocol].colour) : c('--ink');

@@ -7,6 +7,7 @@ import { durationText } from '../../text/format';
 import { localize, t, tryText } from '../../text/index.svelte';
 import type { SequenceStep } from '../../wire';
 import type { FoldRow } from './layout';
+import type { Lane, OutlineRow } from './outline';
 
 /** A lifeline's name, and its host if several components have that name. */
 export function headOf(id: string): { name: string; host: string } {
@@ -36,4 +37,16 @@ export function foldText(row: FoldRow, ns: number): string {
 
 export function foldWords(protocol: string, count: number, ns: number): string {
   return t(protocol === 'raft' ? 'sequence.fold.raft' : 'sequence.fold.image', { count, time: durationText(ns) });
+}
+
+export const roleName = (role: string): string => tryText(`sequence.role.${role}`, role);
+
+export const laneName = ({ role, host }: Lane): string => `${roleName(role)} ${host}`.trim();
+
+/** "create Pod ×3" */
+export const rowText = ({ label, count }: OutlineRow): string => localize(label) + (count > 1 ? `\u00a0×${count}` : '');
+
+/** The machine that a row is about, or how many there are. */
+export function hostsText({ hosts }: OutlineRow): string {
+  return hosts.length > 1 ? t('sequence.machines', { count: hosts.length }) : shortHost(hosts[0] ?? '', 15);
 }
