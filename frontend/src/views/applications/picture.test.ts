@@ -36,16 +36,16 @@ test('a Pod that is wanted and not there is an outline, and a deleted one is dra
   expect([outlines(9), outlines(11)]).toEqual([['bad', 'wait'], ['wait']]);
 });
 
-test('requests add up on their arrows, and earlier ones are left out', () => {
+test('a step counts its own requests, where they ended', () => {
   const traffic = [way('pod:shop', { count: 11 }), way('pod:shop', { count: 9, server: 'pod:db-1-1' }), way('pod:shop', { count: 50, last_ns: 1 })];
-  const { arrows } = draw([...db.records, service], [...db.pods, pod('shop')], traffic, { sinceNs: 2 }).graph;
-  expect(arrows.map(({ target, label, count }) => [target, label, count])).toEqual([[service.address, '200 OK', 20], ['pod:db-1-0', '×11', 1], ['pod:db-1-1', '×9', 1]]);
+  const { arrows } = draw([...db.records, service], [...db.pods, pod('shop')], traffic, { sinceNs: 2, isStep: true }).graph;
+  expect(arrows.map(({ target, label, count }) => [target, label, count])).toEqual([[service.address, '200 OK', 1], ['pod:db-1-0', '×11', 1], ['pod:db-1-1', '×9', 1]]);
 });
 
 test('earlier requests stay drawn while their Service answers, but only to its endpoints', () => {
   const earlier = way('pod:shop', { server: 'pod:db-1-1', last_ns: 1 });
-  const counted = (now: TrafficRecord, endpoints: string[]) => draw([...db.records, { ...service, endpoints }], [...db.pods, pod('shop')], [now, earlier], { sinceNs: 2, spreadNs: 0 }).graph.arrows.some(({ target, label }) => target === earlier.server && label);
-  expect([counted(way('pod:shop'), service.endpoints), counted(way('pod:shop'), ['db-1-0']), counted(way('pod:shop', { ended: 'error' }), service.endpoints)]).toEqual([true, false, false]);
+  const counted = (now: TrafficRecord, endpoints: string[]) => draw([...db.records, { ...service, endpoints, actual: endpoints.length }], [...db.pods, pod('shop')], [now, earlier], { sinceNs: 2, spreadNs: 0 }).graph.arrows.some(({ target, label }) => target === earlier.server && label);
+  expect([counted(way('pod:shop'), service.endpoints), counted(way('pod:shop'), ['db-1-0']), counted(way('pod:shop', { ended: 'service', server: '' }), service.endpoints)]).toEqual([true, false, false]);
 });
 
 test('requests for different paths have different colours, and their paths', () => {

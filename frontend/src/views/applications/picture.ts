@@ -1,9 +1,9 @@
 /** Chooses what the Applications draw, and in which way. Pure functions. */
 import type { AppRecord, AvailabilityRecord, Border, Box, Graph, NeedsRecord, PodRecord, TrafficRecord } from '../../wire';
 import { ADDON_NAMESPACES } from '../../parts/namespaces';
-import { serviceAddress } from '../../pictures/services/services';
-import { deployedOf, isRefused, podAddress, podsOf, type Selection, selectionIn, selectionOf, trafficOf } from './applications';
+import { deployedOf, podAddress, podsOf, type Selection, selectionIn, selectionOf, trafficOf } from './applications';
 import { cardsGraph } from './cards';
+import { currentRequests } from './currentRequests';
 import { type ApplicationMap, mapOf } from './map';
 import { networkGraph } from './network';
 import { hasRollout, namespaceGraph, ownersGraph } from './owners';
@@ -37,7 +37,7 @@ export interface Wanted {
   rollsOut?: boolean;
   /** Beside a task: what has come and gone since then is marked, as in a step. */
   changedNs?: number | undefined;
-  /** While a Service answers, its requests since then are drawn to each Pod that is still its endpoint. */
+  /** While a client keeps sending, its requests since then are drawn to each Pod that is still an endpoint. */
   spreadNs?: number;
   /** There is no room for a column of ReplicaSets. */
   isNarrow?: boolean;
@@ -66,20 +66,17 @@ function withNewPods(graph: Graph, { applications }: Selection, sinceNs: number)
 
 export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false, isNarrow = false, isLow = false, spreadNs = sinceNs, changedNs = isStep ? sinceNs : undefined }: Wanted): Drawn {
   const isScene = marks.length > 0;
-  const goesOn = (way: TrafficRecord) => way.ended === 'ok' && traffic.some((each) => each.last_ns >= sinceNs && each.ended === 'ok' && each.client === way.client && each.service === way.service)
-    && [...records.values()].some(({ address, endpoints }) => address === serviceAddress(way.service) && endpoints.some((uid) => way.server === `pod:${uid}`));
-  const recent = traffic.filter((way) => way.last_ns >= sinceNs || (way.last_ns >= spreadNs && goesOn(way)));
-  const missed = new Set(recent.filter(isRefused).map(({ server }) => server));
-  const deployed = deployedOf(records, pods, (gone) => missed.has(gone.address) || gone.gone_ns! >= (changedNs ?? Infinity));
+  const deployed = deployedOf(records, pods, (gone) => gone.gone_ns! >= (changedNs ?? Infinity));
   // Live, the requests of Pods that are gone would crowd out the present ones.
   const isThere = (party: string) => isScene || !party.startsWith('pod:') || deployed.applicationAt.has(party);
-  const ways = recent.filter(({ client, server }) => isThere(client) && isThere(server));
+  const ways = traffic.filter(({ client, server, last_ns }) => last_ns >= sinceNs && isThere(client) && isThere(server));
   const namespaces = [...new Set([...deployed.applications, ...deployed.others].map((each) => each.namespace))].filter(Boolean).sort();
 
   function detail(selection: Selection): Graph {
     const space = selection.others.find(({ role }) => role === 'namespace');
     if (space) return namespaceGraph(space, selection);
-    const own = trafficOf(deployed, selection, ways);
+    const current = currentRequests(traffic.filter(({ client }) => isThere(client)), { records, pods, services }, { sinceNs, spreadNs, countedNs: isStep ? sinceNs : 0 });
+    const own = trafficOf(deployed, selection, current);
     const hasNetwork = own.length > 0 || selection.others.some(({ role }) => role === 'service' || role === 'ingress' || role === 'policy');
     return hasNetwork ? networkGraph(deployed, selection, own, marks, isLow) : ownersGraph(selection, marks.some((mark) => mark.startsWith('host:')), rollsOut || hasRollout(selection), isNarrow);
   }

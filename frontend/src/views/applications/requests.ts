@@ -8,7 +8,7 @@ import { isRefused } from './applications';
 const MOST_BETWEEN_TWO = 4;
 const ROUTE_TONES = ['blue', 'violet', 'orange', 'teal'] as const;
 
-/** `stopsOf`: the boxes that a request passed, from its client to where it ended. */
+/** Requests are counted where they ended. `stopsOf`: the boxes that a request passed, from its client to there. */
 export function requestArrows(traffic: readonly TrafficRecord[], stopsOf: (way: TrafficRecord) => string[]): Arrow[] {
   const routes = [...new Set(traffic.filter(({ protocol, asked, ended }) => protocol === 'traffic' && asked && ended === 'ok').map(({ asked }) => asked))].sort();
   const legs = traffic.flatMap((way) => {
@@ -18,7 +18,7 @@ export function requestArrows(traffic: readonly TrafficRecord[], stopsOf: (way: 
   const merged = [...groupBy(legs, ({ source, target, label, tone }) => JSON.stringify([source, target, label, tone])).values()].map((same) => {
     const count = same.reduce((sum, leg) => sum + leg.count, 0);
     const { isFirst, isLast, ...leg } = same[0]!;
-    if (leg.label) return { ...leg, count, isFirst };
+    if (leg.label) return { ...leg, count: isLast ? count : 1, isFirst };
     return { ...leg, count: 1, isFirst, label: isLast ? `×${count}` : '' };
   });
   const shown = [...groupBy(merged, ({ source, target }) => `${source} ${target}`).values()].flatMap((between) => between.slice(-MOST_BETWEEN_TWO));

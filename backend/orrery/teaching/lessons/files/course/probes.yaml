@@ -150,11 +150,10 @@ steps:
     until: apps.shop.ready < 2 && apps.shop.running == 2
     then:
       en: >-
-        After three failed checks, the Service stopped sending requests to that Pod. The red arrow represents earlier
-        requests and will soon disappear. The visitors are being served, but nothing is repairing the Pod.
+        After three failed checks, the Service stopped sending requests to that Pod. The visitors are being served, but
+        nothing is repairing the Pod.
       ko: >-
-        검사가 세 번 실패하자 Service가 그 Pod를 뺐습니다. 빨간 화살표는 그 전에 간 요청이며 곧 사라집니다. 방문자는
-        응답을 받지만 그 Pod는 아무도 고치지 않습니다.
+        검사가 세 번 실패하자 Service가 그 Pod를 뺐습니다. 방문자는 응답을 받지만 그 Pod는 아무도 고치지 않습니다.
   - id: events
     say:
       en: "`kubectl get pods` shows that Pod as `Running`, but with `0/1` containers ready. Its Events explain why."

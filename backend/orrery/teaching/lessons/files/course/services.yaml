@@ -123,15 +123,15 @@ steps:
         example: ["kubectl run visitors --image=orrery/visitors -- http://shpo"]
     then:
       en: |
-        `200 OK` is how a web server reports success. The number after `×` shows how many requests were sent recently.
-        Each request goes to a randomly chosen Pod, so the counts differ. A line in the picture turns grey when no
-        requests have travelled along it for a while.
+        `200 OK` is how a web server reports success. The number after `×` counts the requests that a Pod has answered.
+        Each request goes to a randomly chosen Pod, so the counts differ. A grey line leads to a Pod that has not been
+        chosen lately.
 
         There are several types of Service. Yours has the default type, `ClusterIP`, which works only inside the
         cluster. Other types also accept connections from outside.
       ko: |
-        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×` 뒤의 숫자는 최근의 요청 횟수입니다. 요청은 무작위로 전달되므로
-        Pod마다 횟수가 다릅니다. 최근에 요청이 없었던 선은 회색입니다.
+        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×` 뒤의 숫자는 그 Pod가 응답한 횟수입니다. 요청은 무작위로
+        전달되므로 Pod마다 횟수가 다릅니다. 최근에 요청이 없었던 선은 회색입니다.
 
         Service에는 여러 유형이 있습니다. 지금 만든 것은 기본 유형인 `ClusterIP`로, 클러스터 안에서만 쓸 수 있습니다.
         외부 접속을 받는 유형도 있습니다.
