@@ -94,6 +94,24 @@ def test_a_link_carries_the_progress_and_a_wrong_prediction_comes_back_on_a_phon
 
 
 @pytest.mark.long
+def test_a_phone_leads_to_the_picture_where_only_failing_requests_are_drawn(stage: Stage) -> None:
+    page, watch = stage.page, stage.part("watch-picture")
+    page.set_viewport_size({"width": 390, "height": 844})
+    page.goto(f"{stage.server.address}/?lang=en#/exercise/probes")
+    stage.part("option-1").click()
+    stage.part("command").click()
+    stage.expect(lambda: "rollout restart" in stage.shown("terminal") and watch.count() == 0)
+    page.keyboard.press("Enter")
+    watch.click()
+    stage.expect(lambda: "200 OK" in stage.shown("task-picture") or "refused" in stage.shown("task-picture"))
+    stage.part("lab-tab-terminal").click()
+    type_line(stage, "kubectl set selector service shop app=shpo")
+    watch.click()
+    stage.expect(lambda: "refused:" in stage.shown("task-picture"))
+    assert page.locator("[data-testid=task-picture] [data-arrow]").count() == 1
+
+
+@pytest.mark.long
 def test_a_dropped_exercise_ends_the_lesson_and_its_terminal_keeps_its_state_through_an_undo(stage: Stage) -> None:
     page = stage.page
     page.goto(f"{stage.server.address}/?lang=en#/study/raft")

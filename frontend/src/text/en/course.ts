@@ -37,6 +37,7 @@ export const course = {
   'course.gap':
     'The underlined word is a placeholder. Click the command. Then type the real value, or click a name in the terminal to insert it.',
   'course.repeat': 'Restart this step',
+  'course.watch': 'Watch the picture',
   'course.readOn': 'Done. Tap here to read on.',
   'course.finished': 'Chapter finished',
   'course.restartAsk': 'This restarts the chapter from its first step with a fresh cluster.',

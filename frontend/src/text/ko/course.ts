@@ -37,6 +37,7 @@ export const course = {
   'course.gap':
     '명령 안의 대문자 단어는 빈칸입니다. 명령을 클릭한 뒤 커서 자리에 값을 입력하거나 터미널에서 이름을 클릭하세요.',
   'course.repeat': '이 단계 다시 시작',
+  'course.watch': '그림으로 보기',
   'course.readOn': '완료. 여기를 눌러 이어서 읽으세요.',
   'course.finished': '이 장을 마쳤습니다',
   'course.restartAsk': '새 클러스터에서 이 장을 첫 단계부터 다시 시작합니다.',

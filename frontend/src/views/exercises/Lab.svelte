@@ -52,6 +52,8 @@
   const card = $derived(chapter ?? (exam ?? attempts.list)?.exercises.find((each) => each.id === id));
   const isPassed = $derived(record?.state === 'passed');
   const isOffer = $derived(!(record?.allowed.includes('pictures') ?? true) && isOwn);
+  /** The step is changing the cluster, or the student has changed it in this step. */
+  const hasNews = $derived(step?.state === 'preparing' || (!!step && workspace.area === 'terminal' && !step.remark && (record?.last_action?.t_ns ?? -1) >= step.began_ns));
   const isMissing = $derived(!(here && access.isOwnHere) && !access.follows && access.isKnown && store.run?.branch === currentBranch.id && !store.restoring && !exercise.moving && !attempts.problem);
   /** The last exercise whose own attempt this view has shown. */
   let entered = '';
@@ -112,7 +114,7 @@
   </div>
 {:else}
   <section class="column h-full" aria-busy={exercise.moving} data-testid="lab" data-state={record.state}>
-    <Workspace picture={exam ? undefined : picture} {isOffer} textName={t(step ? 'course.text' : 'exercise.task')}>
+    <Workspace picture={exam ? undefined : picture} {isOffer} {hasNews} textName={t(step ? 'course.text' : 'exercise.task')}>
       {#snippet text()}
         {#if step}{#key id}<Chapter {record} current={step} {isOwn} />{/key}{:else}<Brief {record} {exam} isEnded={!!ended} {isOwn} />{/if}
       {/snippet}

@@ -14,13 +14,15 @@
     picture?: Snippet | undefined;
     /** The picture's place only offers it, and needs little room. */
     isOffer: boolean;
+    /** Something is happening in the picture, so a phone points to it. */
+    hasNews: boolean;
     /** Above the terminal; on a phone above all areas. */
     notes: Snippet;
     /** Beside a phone's tabs. */
     status: Snippet;
     textName: string;
   }
-  const { text, terminal, picture, isOffer, notes, status, textName }: Props = $props();
+  const { text, terminal, picture, isOffer, hasNews, notes, status, textName }: Props = $props();
   let [width, height] = $state([1, 1]);
   const areas = $derived<Area[]>(picture ? ['task', 'terminal', 'picture'] : ['task', 'terminal']);
   const area = $derived(areas.includes(workspace.area) ? workspace.area : 'task');
@@ -41,6 +43,13 @@
       {@render status()}
     </div>
     {@render notes()}
+    {#if hasNews && isDivided && area !== 'picture'}
+      <div class="column pad-4-8 rigid">
+        <button class="button primary" data-testid="watch-picture" onclick={() => (workspace.area = 'picture')}>
+          {t('course.watch')}
+        </button>
+      </div>
+    {/if}
     <div class="column grow min-h-0" class:away={area !== 'task'}>{@render text()}</div>
     <!-- A terminal that is not shown would open the phone's keyboard. -->
     {#if area !== 'task'}<div class="column grow min-h-0">
