@@ -217,10 +217,9 @@ export class OwnPosition {
       ballot.isClosed = true;
       if (hasVotes(ballot) && !state.alone) return null;
     }
-    const left = (step.table ? step.branches : []).filter((section) => !state.results[section!]) as number[];
-    return left.length > 0 && !showing.problem
-      ? this.tryRow(left.find((section) => !showing.trying.includes(section)) ?? left[0]!)
-      : this.goOrEnd(state.at + 1);
+    const rows = (step.table ? step.branches : []) as number[];
+    const untried = rows.find((section) => !state.results[section] && !showing.trying.includes(section));
+    return untried !== undefined && !showing.problem ? this.tryRow(untried) : this.goOrEnd(state.at + 1);
   }
 
   private back(isReturn: boolean): Effect {

@@ -203,9 +203,9 @@ def _next(teaching: Teaching, now_s: float) -> list[Effect]:
         if teaching.ballot.has_votes and not teaching.alone:
             return []
     rows = range(len(caption.placed.step.table.rows) if caption.placed.step.table else 0)
-    left = [row for row in rows if row not in teaching.table.results]
+    left = [row for row in rows if row not in teaching.table.results and row not in showing.trying]
     if left and showing.problem is None:
-        return _try(teaching, next((row for row in left if row not in showing.trying), left[0]))
+        return _try(teaching, left[0])
     return _go_or_end(teaching, teaching.at + 1)
 
 
