@@ -30,6 +30,7 @@ def test_they_show_who_wrote_where_it_runs_and_how_it_is_connected():
     assert sum(text_of(each.state) == "Ready" for each in parts("node-list", Box)) == len(run.cluster.config.node_names)
     nodes = parts("node-list", Border, "namespace:default")
     assert sum(len(each.items) for each in nodes if each.id.startswith("host:")) == 2
+    assert text_of(nodes[0].title) == f"{len(nodes) - 1} of {len(run.cluster.config.node_names)} nodes"
     connections = {(each.source, text_of(each.label)) for each in parts("connections", Arrow, "host:worker-1")}
     assert ("component:worker-1/kubelet", ":6443") in connections and all(":2379" not in each for each in connections)
     assert [({each.source, each.target}, each.refused) for each in parts("links", Arrow)] == [

@@ -7,12 +7,13 @@ from scene_figures import parts_of, shown_by, text_of
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
+from orrery.machinery.resources import SERVICES
 from orrery.records.applications import AppRecord, TrafficRecord
 from orrery.records.figures import Arrow, Box
 from orrery.run.facts.workloads.applications import GONE_KEPT
 from orrery.run.simulation import Simulation
 from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
-from orrery.teaching.scenes import SCENES, manifests, run_headless, state
+from orrery.teaching.scenes import SCENES, manifests, run_headless, state, terminal
 
 pytestmark = pytest.mark.integration
 
@@ -61,10 +62,31 @@ def test_the_cloud_gives_the_service_its_address_and_takes_the_node_with_the_mac
     _, ordered, asked, deleted = shown_by("load-balancer")
     boxes = {box.id: box for box in parts_of(ordered, Box)}
     assert boxes["balancer:default/hello"].title == boxes["service:default/hello"].state != ""
+    assert [(each.source, text_of(each.label)) for each in parts_of(ordered, Arrow)] == [
+        ("manager", "creates"), ("manager", "records the address"),
+    ]
     assert [box.id for box in parts_of(deleted, Box) if box.removed] == ["machine:worker-4", "node:worker-4"]
     address, way = text_of(boxes["balancer:default/hello"].title), text_of(asked.figure)
     assert f"iptables {address}:80" in way and "10.96." not in way, "the cluster IP is no hop"
     assert [each.target for each in parts_of(asked, Arrow) if each.source.startswith("from ")] == ["balancer"]
+
+
+@pytest.mark.long
+def test_only_the_api_servers_without_requests_are_dimmed() -> None:
+    for focus in shown_by("apiserver-crash"):
+        writers = {each.source for each in parts_of(focus, Arrow) if each.target == "etcd"}
+        servers = [box for box in parts_of(focus, Box) if box.id.endswith("/kube-apiserver") and box.tone != "bad"]
+        assert not writers or {box.id for box in servers if not box.faint} == writers
+
+
+def test_a_client_on_the_node_of_the_rules_does_not_repeat_its_name() -> None:
+    run, _ = played("network-policy")
+    since_ns, address = run.kernel.now_ns, state.stored(run, SERVICES, "database")["spec"]["clusterIP"]
+    session = run.terminal.open(terminal.Screen("worker-1", ""), host="worker-1", keeps_others=True)
+    run.terminal.type(session, f"curl -m 1 {address}", columns=120, language="en")
+    run.kernel.run_for(2 * SECOND)
+    drawn = PICTURES["service-rules"].draw(run, Asked(("service:default/database", "host:worker-1"), since_ns))
+    assert [text_of(box.title) for box in parts_of(drawn, Box) if box.id.startswith("from ")] == ["Client"]
 
 
 def test_the_control_loop_shows_the_deleted_pod_and_the_new_one() -> None:

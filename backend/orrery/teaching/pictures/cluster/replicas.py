@@ -36,6 +36,7 @@ def _behind_balancer(run: PictureRun, servers: list[str], asked: Asked) -> Graph
     last = {call.server: call for call in calls if call.code}
     is_up = {event.backend: event.up for event in run.projections.recent.of(BackendChanged)}
     boxes = [_replica(run, server, tone="blue" if answered[server] else "plain") for server in servers]
+    boxes = [box.model_copy(update={"faint": bool(answered) and box.tone == "plain"}) for box in boxes]
     arrows = [Arrow(source="kubectl", target="balancer", count=len(calls), tone="blue")] if calls else []
     for server, box in zip(servers, boxes, strict=True):
         if not is_up.get(server, True):

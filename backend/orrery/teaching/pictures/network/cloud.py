@@ -4,7 +4,7 @@ from orrery.cluster.cloud.balancing import CloudLoadBalancer
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of
 from orrery.machinery.resources import NODES, SERVICES
-from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
+from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line, Tone
 from orrery.run.facts.workloads.pods_and_nodes import readiness
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
@@ -12,8 +12,9 @@ from orrery.teaching.pictures.things import role_name, shortened
 
 MOST_ROWS = 4
 DELETED = shared_words.DELETED
+MANAGER = "manager"
 
-Row = tuple[Box, Box, Arrow]  # in the cloud, in the cluster, and what passes between them
+Row = tuple[Box, Box, list[Arrow]]  # in the cloud, in the cluster, and what the controller does with them
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
@@ -33,14 +34,14 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     rows = [*rows, *(_machine(run, name, exists=name in machines) for name in hosts)][:MOST_ROWS]
     cloud = Border(id="cloud", title=shared_words.CLOUD, tone="blue", items=tuple(row[0] for row in rows))
     cluster = Border(id="cluster", title="Kubernetes", items=tuple(row[1] for row in rows))
-    manager = Box(id="manager", title=role_name("cloud-controller-manager"), symbol="cloud-controller-manager")
-    arrows = [
-        each for _, _, arrow in rows for each in (
-            arrow.model_copy(update={"target": manager.id, "label": ""}),
-            arrow.model_copy(update={"source": manager.id}),
-        )
-    ]
-    return figure(Graph(columns=((cloud,), (manager,), (cluster,)), arrows=tuple(arrows)))
+    manager = Box(id=MANAGER, title=role_name("cloud-controller-manager"), symbol="cloud-controller-manager")
+    arrows = tuple(arrow for row in rows for arrow in row[2])
+    return figure(Graph(columns=((cloud,), (manager,), (cluster,)), arrows=arrows))
+
+
+def _acts_on(box: Box, label: str, tone: Tone = "blue") -> Arrow:
+    """Every arrow starts at the controller and has a label, so that none looks like the path of traffic."""
+    return Arrow(source=MANAGER, target=box.id, label=label, tone=tone)
 
 
 def _machine(run: PictureRun, name: str, *, exists: bool) -> Row:
@@ -59,10 +60,12 @@ def _machine(run: PictureRun, name: str, *, exists: bool) -> Row:
         addresses = dig(stored.document, "status", "addresses") or ()
         known = [zone, *(each["address"] for each in addresses if each.get("type") == "ExternalIP")]
         here = here.model_copy(update={"lines": tuple(Line(text=text, tone="blue") for text in known[:2] if text)})
-    if not exists:
-        label = localized("delete", "삭제") if stored is None else ""
-        return there, here, Arrow(source=there.id, target=here.id, label=label, tone="bad", faint=stored is not None)
-    return there, here, Arrow(source=there.id, target=here.id, tone="blue")
+    arrows = [_acts_on(there, localized("looks up", "조회"), "blue" if exists else "bad")]
+    if exists and stored is not None:
+        arrows.append(_acts_on(here, localized("updates", "기록")))
+    elif not exists and stored is None:
+        arrows.append(_acts_on(here, localized("deletes", "삭제"), "bad"))
+    return there, here, arrows
 
 
 def _balancer(run: PictureRun, service: str, balancer: CloudLoadBalancer | None) -> Row:
@@ -77,7 +80,10 @@ def _balancer(run: PictureRun, service: str, balancer: CloudLoadBalancer | None)
         id=f"service:{service}", kind="Service", title=shortened(name, 20), round=True, state=written or "<pending>",
         tone="pink" if written else "wait", address=f"object:{stored.id}" if stored else "",
     )
-    return there, here, Arrow(source=there.id, target=here.id, tone="ok", faint=not written)
+    arrows = [_acts_on(there, localized("creates", "생성"), "blue" if balancer else "wait")]
+    if written:
+        arrows.append(_acts_on(here, localized("records the address", "주소 기록")))
+    return there, here, arrows
 
 
 PICTURE = Picture(

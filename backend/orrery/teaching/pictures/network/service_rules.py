@@ -84,7 +84,7 @@ def _graph(run: PictureRun, node: _Node, shows_writer: bool) -> Graph:
     if not node.jumps:
         inside = [Box(id="entry", title=node.address, tone="bad", state=shared_words.NO_READY_POD)]
     counts = Counter(event.client for event in node.routed).most_common(MOST_CLIENTS)
-    clients = [box_at(run, ip, id=f"from {ip}", state="", tone="plain") for ip, _ in counts]
+    clients = [_client(run, node, ip) for ip, _ in counts]
     first = inside[0].items[0] if isinstance(inside[0], Border) else inside[0]
     senders = [(box, count) for box, (_, count) in zip(clients, counts, strict=True)]
     columns = [tuple(clients)]
@@ -104,6 +104,14 @@ def _graph(run: PictureRun, node: _Node, shows_writer: bool) -> Graph:
         pods.append(Box(id="more", title=f"+{more}", stack=more, faint=True))
     frame = node_border(run, node.name, *inside)
     return Graph(columns=(*columns, (frame,), tuple(pods)), arrows=tuple(arrows))
+
+
+def _client(run: PictureRun, node: _Node, ip: str) -> Box:
+    """The node is drawn around its rules, so a program on it does not get the node's name."""
+    box = box_at(run, ip, id=f"from {ip}", state="", tone="plain")
+    if box.address != f"host:{node.name}":
+        return box
+    return Box(id=box.id, title=shared_words.CLIENT, state=localized("on the same node", "같은 노드에서 실행"))
 
 
 def _to_pod(source: str, pod: Box, label: str, count: int) -> Arrow:

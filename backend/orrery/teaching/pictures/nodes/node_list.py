@@ -6,6 +6,7 @@ from orrery.machinery.resources import NODES, PODS
 from orrery.records.figures import Border, Box, Figure, Graph
 from orrery.run.facts.workloads.pods_and_nodes import readiness
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
+from orrery.teaching.pictures.scheduling.placing import part_of_nodes
 from orrery.teaching.pictures.things import node_border, pod_box, shortened
 
 MOST_NODES, MOST_PODS, PER_ROW = 8, 4, 4
@@ -33,8 +34,9 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
             id=f"host:{node.name}", address=f"host:{node.name}", title=shortened(node.name, 24), symbol="node",
             state="Ready" if is_ready else "NotReady", tone="ok" if is_ready else "bad",
         ))
-    more = f"+{len(nodes) - len(items)}" if len(nodes) > len(items) else ""
-    around = Border(id="nodes", title="Node", items=tuple(items), note=more, per_row=2 if pods else PER_ROW)
+    count = len(objects.all_of(NODES))
+    title = part_of_nodes(len(items), count) or localized("{count} nodes", "노드 {count}개", count=count)
+    around = Border(id="nodes", title=title, items=tuple(items), per_row=2 if pods else PER_ROW)
     return figure(Graph(columns=((items[0] if len(nodes) == 1 else around,),)))
 
 

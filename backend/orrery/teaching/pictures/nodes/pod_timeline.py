@@ -30,6 +30,7 @@ LONGEST_NS = 15 * MINUTE
 MOST_ROWS, MOST_RUNS = 7, 6
 BACK_OFF = "CrashLoopBackOff"
 SHORTEST_WAIT_S = 5  # shorter gaps are the time that a restart takes
+SHORTEST_UNREADY_S = 1  # a probe that passes sooner has not kept the Pod waiting
 PROBES = {
     "startup": localized("Startup probe", "스타트업 프로브"),
     "readiness": localized("Readiness probe", "준비성 프로브"),
@@ -136,7 +137,7 @@ def _probe_row(name: str, spec: dict[str, Any], lives: list[Life], results: list
     for start, end, _ in lives:
         verdicts = [(at, each.success) for each in results
                     if each.probe == name and start <= (at := seconds(each.time_ns)) <= end][-MOST_RUNS:]
-        if name == "readiness":
+        if name == "readiness" and (not verdicts or verdicts[0][0] - start >= SHORTEST_UNREADY_S):
             stretches.append(Stretch(start=start, end=verdicts[0][0] if verdicts else end, tone="wait", hollow=True))
         for (at, success), until in zip(verdicts, [*(at for at, _ in verdicts[1:]), end], strict=False):
             if name == "readiness":
