@@ -18,7 +18,7 @@
   const width = $derived(fit.em * (arrow.thick ? 0.5 : arrow.faint || arrow.tone === 'plain' ? 0.1 : 0.17));
 </script>
 
-<g style:color={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} stroke="currentcolor" data-arrow="{arrow.source}>{arrow.target}" data-refused={arrow.refused}>
+<g style:color={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} stroke="currentcolor" stroke-linecap={arrow.thick ? 'butt' : undefined} data-arrow="{arrow.source}>{arrow.target}" data-refused={arrow.refused}>
   {#if dashed}<path d={path} stroke-width={width} stroke-dasharray="{fit.em * 0.3} {fit.em * 0.42}" />{:else}<path class:drawn={store.pace.mode === 'cinematic'} d={path} stroke-width={width} pathLength="1" />{/if}
   <g class:late={!dashed && store.pace.mode === 'cinematic'} transform="translate({end.x} {end.y}) rotate({(angle * 180) / Math.PI}) scale({tip / 10})">
     {#if arrow.refused}

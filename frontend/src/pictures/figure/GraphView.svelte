@@ -60,7 +60,8 @@
     const labels = new Map(all('[data-label]').map((label) => [label.dataset['label'], label]));
     const wanted = arrows.map(({ arrow, from, to, key }) => {
       const { w, h } = rectOf(labels.get(key)!);
-      return { from: { id: arrow.source, rect: things.get(arrow.source)!, column: from }, to: { id: arrow.target, rect: things.get(arrow.target)!, column: to }, w, h };
+      const head = arrow.head && !arrow.faint ? [arrow.tone, arrow.refused, arrow.thick].join() : '';
+      return { from: { id: arrow.source, rect: things.get(arrow.source)!, column: from }, to: { id: arrow.target, rect: things.get(arrow.target)!, column: to }, w, h, head, isThick: arrow.thick };
     });
     const measured = all('[data-column]').map((column) => ({ rect: rectOf(column), items: all(':scope > *', column).map(rectOf) }));
     const found = routeArrows(wanted, measured, { obstacles: all(OBSTACLES).map(rectOf), frames: all('.fig-border').map(rectOf), height: fit.upright ? graphElement.offsetWidth : graphElement.offsetHeight, em: fit.em });
@@ -85,7 +86,7 @@
   {#each columns as column, index (column.id)}
     {#if index > 0}
       {@const here = arrows.filter(({ gap }) => gap === index - 1)}
-      <div class="gap flex items-center middle" style:--labels={here.filter(({ arrow, all }) => [arrow, ...all].some((each) => each?.label)).length || 1} class:empty-gap={!arrows.some(({ from, to }) => Math.min(from, to) < index && index <= Math.max(from, to))}>
+      <div class="gap flex items-center middle" style:--labels={here.filter(({ arrow, all }) => [arrow, ...all].some((each) => each?.label)).length || 1} class:has-thick={here.some(({ arrow, all }) => [arrow, ...all].some((each) => each?.thick))} class:empty-gap={!arrows.some(({ from, to }) => Math.min(from, to) < index && index <= Math.max(from, to))}>
         {#each here as each (each.key)}<div class="label relative" data-label={each.key}>{@render label(each)}</div>{/each}
       </div>
     {/if}
@@ -224,6 +225,10 @@
 
   .upright > .gap:has(:global(.fig-label)) {
     padding: 1.2em 0;
+  }
+
+  .upright > .gap.has-thick {
+    padding: 2.2em 0;
   }
 
   /* Labels are drawn side by side, so the type must be small enough for that. */

@@ -10,6 +10,7 @@
 
   const { lanes, versions }: { lanes: Lanes; versions: readonly (Lanes | undefined)[] } = $props();
   const fit = useFit();
+  const MOST_SPACED = 8;
   const heads = $derived(placesOf(lanes.lanes, versions.map((each) => each?.lanes), ({ id }) => id));
   /** A lane has two columns of the grid; its line is between them. */
   const lineOf = (id: string) => 2 * heads.findIndex(({ now, versions: all }) => [now, ...all].some((lane) => lane?.id === id)) + 2;
@@ -35,7 +36,7 @@
   {/if}
 {/snippet}
 
-<div class="lanes grid" class:upright={fit.upright} class:crowded={fit.upright && heads.length > 3} style:grid-template="auto repeat({rows.length * perRow}, auto) 0.4em / repeat({2 * heads.length}, minmax(min-content, 1fr))" style:--air="{Math.max(0, Math.min(1.1, (11 - rows.length) * 0.16))}em">
+<div class="lanes grid" class:upright={fit.upright} class:dense={!fit.upright && rows.length > MOST_SPACED} class:crowded={fit.upright && heads.length > 3} style:grid-template="auto repeat({rows.length * perRow}, auto) 0.4em / repeat({2 * heads.length}, minmax(min-content, 1fr))" style:--air="{Math.max(0, Math.min(1.1, (11 - rows.length) * 0.16))}em">
   {#each heads as head, index (head.id)}
     <div class="head grid" style:grid-column="{2 * index + 1} / span 2"><Reserved now={head.now} versions={head.versions}>{#snippet children(box)}<BoxView {box} />{/snippet}</Reserved></div>
     <i class="lifeline" class:unseen={!head.now} class:hub={head.now && head.now.tone !== 'plain' && heads.filter(({ now }) => now?.tone !== 'plain').length === 1} style:--hue={hueOf(head.now?.tone ?? 'plain')} style:grid-column={2 * index + 2}></i>
@@ -149,6 +150,32 @@
     right: auto;
     left: 0;
     scale: -1 1;
+  }
+
+  /* Without room between the rows, a label stands in its line, near the sender. */
+  .dense .message {
+    align-self: center;
+    justify-content: start;
+    padding-inline: 0.6em 1.1em;
+    border-bottom-width: 0;
+  }
+
+  .dense .back {
+    justify-content: end;
+    padding-inline: 1.1em 0.6em;
+  }
+
+  .dense .message::before {
+    content: '';
+    position: absolute;
+    inset: calc(50% - 0.08em) 0 auto;
+    border-bottom: 0.16em var(--hue);
+    border-bottom-style: inherit;
+  }
+
+  .dense .end {
+    bottom: 50%;
+    translate: 0 50%;
   }
 
   .tip {

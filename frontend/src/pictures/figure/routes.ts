@@ -2,6 +2,7 @@
  * The ways of a graph's arrows, from left to right. Every arrow has a place of its own in a gap between two columns, where
  * its label stands, so that no line crosses a word. Pure functions.
  */
+import { groupBy } from '../../model/groupBy';
 import { clamp, middle, type Point, type Rect, spread, straight } from './geometry';
 import { type Surroundings, wayOut } from './wayOut';
 
@@ -17,6 +18,9 @@ export interface Wanted {
   /** The size of its label; 0 without one. */
   w: number;
   h: number;
+  /** Three or more arrows with the same kind of head share one where they reach a box. "": it is never shared. */
+  head: string;
+  isThick: boolean;
 }
 
 export interface Way {
@@ -28,6 +32,10 @@ export interface Column {
   rect: Rect;
   items: Rect[];
 }
+
+/** In em: the straight piece that holds a head, and how far a single arrow keeps from a box's corners. */
+const [RUN, THICK_RUN, CORNER] = [0.7, 1.2, 1.4];
+const LEAST_SHARING = 3;
 
 /** The gap with an arrow's label, by the column at its left; -1 for an arrow within a column. */
 export const gapOf = (from: number, to: number): number => (from === to ? -1 : from < to ? from : from - 1);
@@ -57,7 +65,7 @@ export function routeArrows(arrows: readonly Wanted[], columns: readonly Column[
       const free = freeLevel(items, y, em);
       points.push({ x: near(rect), y: free }, { x: far(rect), y: free });
     }
-    points.push(...out(to.rect, { x: near(to.rect), y: end }, near(columns[to.column]!.rect) - way * em * 0.7).reverse());
+    points.push(...out(to.rect, { x: near(to.rect), y: end }, near(columns[to.column]!.rect) - way * em * (arrow.isThick ? THICK_RUN : RUN)).reverse());
     return { points, label: { x, y } };
   });
 }
@@ -72,16 +80,18 @@ function withinColumn({ from, to, w, h }: Wanted, arrows: readonly Wanted[], em:
   return { points: [start, end], label };
 }
 
-/** A label stands level with the end that has fewer arrows, so that it is clear which one it belongs to. */
+/** A label stands level with the end that has fewer arrows, so that it is clear which one it belongs to.
+ * A thick arrow has no room to bend before its head, so its label stands level with its target. */
 function labelLevels(arrows: readonly Wanted[], columns: number, height: number, em: number): number[] {
   const levels: number[] = [];
   for (let gap = 0; gap < columns - 1; gap += 1) {
     const here = arrows.flatMap((arrow, index) => (gapOf(arrow.from.column, arrow.to.column) === gap ? [{ arrow, index }] : []));
     const count = ({ id }: End) => here.filter(({ arrow }) => arrow.from.id === id || arrow.to.id === id).length;
-    const wanted = here.map(({ arrow: { from, to, h } }, order) => {
+    const wanted = here.map(({ arrow: { from, to, h, isThick } }, order) => {
       const more = count(from) - count(to) || from.rect.h - to.rect.h;
       const [a, b] = [middle(from.rect).y, middle(to.rect).y];
-      return { at: (more > 0 ? b : more < 0 ? a : (a + b) / 2) + order * 1e-3, size: h + em * 0.35 };
+      const reach = Math.max(0, to.rect.h / 2 - CORNER * em);
+      return { at: (isThick ? clamp(a, b - reach, b + reach) : more > 0 ? b : more < 0 ? a : (a + b) / 2) + order * 1e-3, size: h + em * 0.35 };
     });
     spread(wanted, 0, height).forEach((level, order) => (levels[here[order]!.index] = level));
   }
@@ -90,20 +100,23 @@ function labelLevels(arrows: readonly Wanted[], columns: number, height: number,
 
 /** The height at which each arrow touches the sides of its boxes. */
 function ports(arrows: readonly Wanted[], levels: readonly number[], em: number): Map<string, number> {
-  const sides = new Map<string, { key: string; rect: Rect; at: number }[]>();
-  arrows.forEach(({ from, to }, index) => {
+  const sides = new Map<string, { key: string; rect: Rect; at: number; head: string }[]>();
+  arrows.forEach(({ from, to, head }, index) => {
     if (from.column === to.column) return;
     for (const [name, end, other] of [['from', from, to], ['to', to, from]] as const) {
       const side = `${end.id} ${other.column > end.column}`;
-      sides.set(side, [...(sides.get(side) ?? []), { key: `${index} ${name}`, rect: end.rect, at: levels[index]! }]);
+      sides.set(side, [...(sides.get(side) ?? []), { key: `${index} ${name}`, rect: end.rect, at: levels[index]!, head: name === 'to' ? head : '' }]);
     }
   });
   const found = new Map<string, number>();
   for (const side of sides.values()) {
     const { y, h } = side[0]!.rect;
-    const size = Math.min(em, h / (side.length + 1));
-    const margin = clamp((h - size * side.length) / 2, 0, em * 0.9);
-    spread(side.map(({ at }) => ({ at, size })), y + margin, y + h - margin).forEach((at, index) => found.set(side[index]!.key, at));
+    const isShared = (head: string) => head !== '' && side.filter((each) => each.head === head).length >= LEAST_SHARING;
+    const places = [...groupBy(side, ({ key, head }) => (isShared(head) ? head : key)).values()];
+    const size = Math.min(em, h / (places.length + 1));
+    const margin = clamp((h - size * places.length) / 2, 0, em * (CORNER - 0.5));
+    const wanted = places.map((ends) => ({ at: ends.reduce((sum, { at }) => sum + at, 0) / ends.length, size }));
+    spread(wanted, y + margin, y + h - margin).forEach((at, index) => places[index]!.forEach(({ key }) => found.set(key, at)));
   }
   return found;
 }
