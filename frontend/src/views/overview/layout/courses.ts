@@ -78,7 +78,7 @@ export function courseOf(source: string, target: string, plan: Plan): Course | n
   if (!from || !to) return null;
   if (isOnWorker(source)) {
     const points = straight(from, to);
-    const label = { x: (points[0].x + points[1].x) / 2, y: from.y - 0.6 };
+    const label = { x: (points[0].x + points[1].x) / 2, y: from.y - 0.85 };
     return { points, label, align: 0.5, room: 0, isTall: false };
   }
   // What usually comes first lies above: a person's request, a watch event, a write to etcd.
