@@ -28,15 +28,16 @@
       ({ node }) => map.machines.get(node ?? '')?.isCutOff ?? false,
     ),
   );
-  const [first] = $derived(chips());
-  const name = $derived(localize(first?.text ?? ''));
+  /** The box is still read while the map is being removed, when there may be no add-on any more. */
+  const first = $derived(chips()[0] ?? line(''));
+  const name = $derived(localize(first.text));
   const count = $derived(chips().filter(({ address }) => address.startsWith('pod:')).length);
   const title = $derived(`${t('overview.addons')}${count > 1 ? ` ×${count}` : ''}`);
   const { w, h } = $derived(map.plan.addons);
   const isTall = $derived(h > 2 * LINE);
 </script>
 
-{#if first}
+{#if chips().length > 0}
   <Thing
     box={box('addons', t('overview.addons'), { tone: first.tone, faint: first.tone === 'ok' && map.isAside('addons') })}
     rect={map.plan.addons}
