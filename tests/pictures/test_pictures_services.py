@@ -9,7 +9,7 @@ from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.machinery.resources import SERVICES
 from orrery.records.applications import AppRecord, TrafficRecord
-from orrery.records.figures import Arrow, Box
+from orrery.records.figures import Arrow, Bar, Box
 from orrery.run.facts.workloads.applications import GONE_KEPT
 from orrery.run.simulation import Simulation
 from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
@@ -87,6 +87,16 @@ def test_a_client_on_the_node_of_the_rules_does_not_repeat_its_name() -> None:
     run.kernel.run_for(2 * SECOND)
     drawn = PICTURES["service-rules"].draw(run, Asked(("service:default/database", "host:worker-1"), since_ns))
     assert [text_of(box.title) for box in parts_of(drawn, Box) if box.id.startswith("from ")] == ["Client"]
+
+
+def test_a_probe_that_passes_at_once_has_no_wait_on_the_time_line() -> None:
+    run, _ = played("network-policy")
+    probe = {"exec": {"command": ["true"]}}
+    run.actions.apply([manifests.pod("probed", image="nginx:1.27", container={"readinessProbe": probe})])
+    run.kernel.run_for(20 * SECOND)
+    subjects = (f"pod:{state.pods(run, 'probed')[0]['metadata']['uid']}", "probe:readiness")
+    _, readiness = parts_of(PICTURES["pod-timeline"].draw(run, Asked(subjects)), Bar)
+    assert [each.tone for each in readiness.stretches] == ["ok"]
 
 
 def test_the_control_loop_shows_the_deleted_pod_and_the_new_one() -> None:
