@@ -1,8 +1,8 @@
 // The one check for overprinted, clipped and overflowing text. It also counts the words, the small ones, and the controls.
 // `within`: a selector, if only the words of a part count. `isAtHand`: the reader can scroll, and point at a shortened
-// text; somebody in the back row cannot.
+// text; somebody in the back row cannot. `wholeWords`: a selector for the parts in which no word may be split.
 (options) => {
-  const { within = 'body', isAtHand = false } = options ?? {};
+  const { within = 'body', isAtHand = false, wholeWords = '.figure' } = options ?? {};
   const SMALL_PX = 16.9;
   const isShown = (element) => element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest('.sr, .skip, .xterm');
   const overlap = (a, b) => [Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)];
@@ -60,7 +60,7 @@
     if (isOutside) continue;
     words += count;
     if (parseFloat(getComputedStyle(element).fontSize) * scaleOf(element) < SMALL_PX) small += count;
-    for (const word of rects.length > 1 && element.closest('.figure') ? node.data.matchAll(/[\p{L}\p{N}]{2,}/gu) : []) {
+    for (const word of rects.length > 1 && element.closest(wholeWords) ? node.data.matchAll(/[\p{L}\p{N}]{2,}/gu) : []) {
       range.setStart(node, word.index);
       range.setEnd(node, word.index + word[0].length);
       if (new Set([...range.getClientRects()].filter(({ width }) => width > 0).map(({ top }) => Math.round(top))).size > 1) problems.push(`broken: ${word[0]}`);

@@ -54,11 +54,21 @@ OUTSIDE = """
 """
 BEGINS_S = 20  # the same instant on every machine, so that the views have the same texts
 WINDOWS = [(1024, 600), (1280, 720), (1920, 1080), (390, 844)]
+TABLET = (800, 1100)
 FAULTS = (
     {"fault": "crash-host", "host": "worker-1"}, {"fault": "fill-disk", "host": "worker-2"},
     {"fault": "crash-process", "component": "cp-2/etcd"},
     {"fault": "partition", "groups": [["worker-4", "registry"], ["lb", "cp-1", "cp-2", "cp-3", "worker-3"]]},
 )
+UNFIT_POD = """
+apiVersion: v1
+kind: Pod
+metadata: {name: recommendations}
+spec:
+  tolerations: [{key: dedicated.example.com/accelerator, value: training, effect: NoSchedule}]
+  nodeSelector: {kubernetes.io/os: linux}
+  containers: [{name: web, image: "nginx:1.27", resources: {requests: {cpu: "64"}}}]
+"""
 
 
 @pytest.mark.long
@@ -84,6 +94,31 @@ def test_no_view_has_small_overprinted_clipped_or_overflowing_text(stage: Stage,
             stage.part("paste-yaml").click()
             wrong += check(stage, f"{size} {language} dialog", "dialog[open]")
             stage.page.keyboard.press("Escape")
+    assert wrong == [], "\n".join(wrong)
+
+
+@pytest.mark.long
+@pytest.mark.needs_server("a site draws the same views")
+def test_scheduling_shows_a_pod_that_does_not_fit_in_whole_words(stage: Stage) -> None:
+    stage.page.emulate_media(reduced_motion="reduce")
+    stage.open()
+    stage.apply(UNFIT_POD)
+    stage.go("scheduling")
+    stage.advance_until("the Pod is rejected", lambda: "nowhere" in stage.shown("decision-pod"))
+    stage.pause()
+    wrong: list[str] = []
+    for size in (TABLET, *WINDOWS[1:]):
+        for language in ("en", "ko"):
+            stage.set_appearance(size, "dark", language)
+            for part in ("queue-unschedulable", "decision-matrix", "decision-needs"):
+                stage.part(part).scroll_into_view_if_needed()
+                # What the Pod asks for decides where it fits, so none of that may be shortened.
+                options = {
+                    "within": f"[data-testid={part}]", "wholeWords": "main", "isAtHand": part != "decision-needs",
+                }
+                where = f"{size} {language} {part}"
+                wrong += check(stage, where)
+                wrong += [f"{where}: {line}" for line in stage.page.evaluate(MEASURES, options)["problems"]]
     assert wrong == [], "\n".join(wrong)
 
 

@@ -12,6 +12,8 @@
   const { decision, seen, onnode }: { decision: Decided; seen: Seen; onnode?: (node: string) => void } = $props();
   const MANY = 12;
   const SHOWN = 40;
+  /** The least width of the column of reasons, in rem. */
+  const REASON_REM = 13;
   let order = $state<Order>('sum');
   let choice = $state<boolean | null>(null);
   /** In a low window rows are lower too, so that all nodes of a small cluster are visible. */
@@ -39,8 +41,9 @@
   const idle = $derived([...new Set([...decision.filters, ...decision.scorers].filter((each) => each.skipped).map((each) => each.plugin))].filter((plugin) => ![...filters, ...scorers].some((each) => each.plugin === plugin)));
   // If space is short, the filters are folded into one column once all nodes are filtered.
   let roomPx = $state(Infinity);
-  const neededRem = $derived(17 + 4.1 * (0.95 * filters.length + 1.35 * scorers.length));
-  const folded = $derived(scoring && sifted && roomPx < neededRem * parseFloat(getComputedStyle(document.documentElement).fontSize));
+  const neededRem = $derived(scoring ? 17 + 4.1 * (0.95 * filters.length + 1.35 * scorers.length) : 11 + 4.8 * filters.length + REASON_REM);
+  const foldedRem = $derived(13 + (scoring ? 4.8 + 3.3 * scorers.length : REASON_REM));
+  const folded = $derived(sifted && roomPx < neededRem * parseFloat(getComputedStyle(document.documentElement).fontSize));
   // On a phone, each row is a card with a line for each score.
   const isStacked = $derived(settings.phone && settings.upright);
   const columns = $derived(folded ? filters.slice(0, 1) : filters);
@@ -58,7 +61,7 @@
   const filled = (row: Row) => Math.min(width, Math.max(0, seen.filterCells - row.place * width));
   /** The filters with a cell in a row. Folded: only the one that rejected the node, or one that it passed. */
   const cellsOf = (row: Row) => {
-    const asked = filters.filter((each) => !scoring || each.place <= row.passed);
+    const asked = filters.filter((each) => !(scoring || folded) || each.place <= row.passed);
     return folded ? asked.slice(-1) : asked;
   };
   const judged = (row: Row) => filled(row) > row.passed || filled(row) >= width;
@@ -75,7 +78,7 @@
 <!-- Scrollable, so it must be focusable. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="wrap scroll shrink" role="region" tabindex="0" aria-label={t('sched.title')} bind:clientWidth={roomPx}>
-  <table class="row-table" data-testid="decision-matrix" class:unscored={!scoring} class:folded class:stacked={isStacked} style:min-width="{isStacked ? 0 : folded ? 17.8 + 3.3 * scorers.length : neededRem}rem" style:--parts={filters.length + 1.5 * scorers.length} style:--row="{!scoring ? 2.9 : low ? 2.6 : rows.length <= 6 ? 4.2 : rows.length <= 10 ? 3.5 : 3.1}rem">
+  <table class="row-table" data-testid="decision-matrix" class:unscored={!scoring} class:folded class:stacked={isStacked} style:min-width="{isStacked ? 0 : folded ? foldedRem : neededRem}rem" style:--parts={filters.length + 1.5 * scorers.length} style:--row="{!scoring ? 2.9 : low ? 2.6 : rows.length <= 6 ? 4.2 : rows.length <= 10 ? 3.5 : 3.1}rem">
     <colgroup>
       <col class="node" />
       {#each columns as filter (filter.plugin)}<col class="filter" />{/each}
@@ -115,7 +118,7 @@
           {/each}
           {#if row.refusal}
             <!-- With scores, the reason spans the columns that were not evaluated. -->
-            <td class="reason first" colspan={scoring ? columns.length - cellsOf(row).length + scorers.length + 1 : 1}>
+            <td class="reason first" colspan={columns.length - cellsOf(row).length + scorers.length + 1}>
               {#if refused}
                 <span class="text-red">{#if row.passed >= width}<Icon name="cross" size={1} /><b>{row.refusal.plugin}</b>{' '}{/if}{row.refusal.reasons.join('; ') || row.refusal.plugin}</span>
                 <span class="text-ink weight-600" data-testid="remedy">{remedyText(row.remedies)}</span>

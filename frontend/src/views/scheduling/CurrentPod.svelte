@@ -20,15 +20,15 @@
       {:else}<span class="lost inline-aligned text-red gap-6"><Icon name="cross" size={1.1} />{t(decision.failed ? 'sched.broken' : 'sched.nowhere')}</span>{/if}
     {/if}
   </h2>
-  <ul class="toolbar" aria-label={t('sched.pod')}>
+  <ul class="toolbar" aria-label={t('sched.pod')} data-testid="decision-needs">
     {#each decision.requests as request (request.resource)}<li class="tag leading-wide"><span class="muted">{request.resource}</span> <b class="mono weight-600">{request.amount}</b></li>{:else}<li class="tag muted leading-wide">{t('sched.noRequests')}</li>{/each}
     <li class="tag muted leading-wide">{t('sched.priority', { value: decision.priority })}</li>
-    {#each decision.constraints as constraint, i (i)}
-      <li class="tag wish leading-wide"><span class="muted">{t(`sched.${constraint.field}`)}</span> <b class="mono clip weight-600" title={constraint.text}>{constraint.text}</b></li>
-    {/each}
-    {#if decision.profile && decision.profile !== 'default-scheduler'}<li class="tag leading-wide"><span class="muted">{t('sched.profile')}</span> <b class="mono weight-600">{decision.profile}</b></li>{/if}
     <li class="tag muted leading-wide">{t('sched.attempt', { count: decision.attempt })}</li>
     <li class="time leading-wide"><button class="link mono" onclick={() => store.scrubTo(decision.time_ns)}>{clockText(decision.time_ns)}</button></li>
+    {#each decision.constraints as constraint, i (i)}
+      <li class="tag wish leading-wide"><span class="muted">{t(`sched.${constraint.field}`)}</span> <b class="mono break-anywhere weight-600">{#each constraint.text.split(/([/=:,])/) as piece, at (at)}{piece}{#if at % 2}<wbr />{/if}{/each}</b></li>
+    {/each}
+    {#if decision.profile && decision.profile !== 'default-scheduler'}<li class="tag leading-wide"><span class="muted">{t('sched.profile')}</span> <b class="mono weight-600">{decision.profile}</b></li>{/if}
   </ul>
 </header>
 
@@ -51,11 +51,12 @@
     color: var(--violet);
   }
 
-  li {
-    max-width: min(24rem, 100%);
-  }
-
+  /* A constraint is never shortened: its end is often what decides. */
   .wish {
+    flex-wrap: wrap;
+    row-gap: 0;
+    max-width: 100%;
+    white-space: normal;
     border-color: color-mix(in srgb, var(--violet) 60%, var(--line));
   }
 

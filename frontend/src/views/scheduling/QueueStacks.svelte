@@ -36,7 +36,7 @@
 </script>
 
 {#snippet card(pod: WaitingPod, list: (typeof LISTS)[number] | 'in-hand')}
-  <button class="card pod {list} grid w-full" onclick={() => open(pod)} data-testid="queued">
+  <button class="card pod {list} flex wrapping between w-full" onclick={() => open(pod)} data-testid="queued">
     <span class="mono clip name tight" title={pod.pod}><Name text={listedPod(pod.pod)} /></span>
     {#if pod.attempts > 0}<span class="muted nowrap">{t('sched.attempt', { count: pod.attempts })}</span>{/if}
     {#if list === 'backoff'}
@@ -59,7 +59,7 @@
     <div class="queue permit grid gap-6 rounded pad-8-12" data-testid="queue-permit">
       <h4 class="flex between weight-650"><span>{t('sched.permits')}</span><b>{queue.permits.length}</b></h4>
       {#each queue.permits.slice(0, SHOWN) as pod (pod.uid)}
-        <button class="card pod grid w-full" onclick={() => route.choose({ kind: 'pod', id: pod.uid })}>
+        <button class="card pod flex wrapping between w-full" onclick={() => route.choose({ kind: 'pod', id: pod.uid })}>
           <span class="mono clip name tight" title={pod.pod}><Name text={listedPod(pod.pod)} /></span><span class="muted nowrap">{pod.node}</span>
           {#each pod.waits as wait (wait.plugin)}<span class="line text-amber">{t('sched.permitWait', { plugin: wait.plugin, time: secondsText(Math.max(0, wait.until_ns - now)) })}</span>{/each}
         </button>
@@ -82,13 +82,13 @@
 </div>
 
 <style>
-  /* Next to the stage there is little room, so the queues are in a row. */
+  /* Next to the stage there is little room, so the queues are in a row, above the one with the long reasons. */
   @container (max-width: 52rem) {
     .queues {
-      grid-template-columns: repeat(4, minmax(0, 1fr));
+      grid-template-columns: repeat(3, minmax(0, 1fr));
     }
 
-    .queues h3 {
+    .queues > :is(h3, .unschedulable) {
       grid-column: 1 / -1;
     }
   }
@@ -126,7 +126,6 @@
   }
 
   .pod {
-    grid-template-columns: minmax(0, 1fr) auto;
     gap: var(--space-2) var(--space-8);
     padding: var(--space-4) var(--space-8);
     box-shadow: 0 var(--stroke-strong) 0 color-mix(in srgb, var(--tone) 26%, transparent);
@@ -144,11 +143,12 @@
   }
 
   .name {
+    flex: 1 1 14ch;
     font-weight: 600;
   }
 
   .line {
-    grid-column: 1 / 3;
+    width: 100%;
   }
 
   @keyframes in {
@@ -160,5 +160,9 @@
 
   :global([data-upright]) .queues {
     grid-template-columns: repeat(2, minmax(0, 1fr));
+  }
+
+  :global([data-upright]) .queues > .backoff {
+    grid-column: 1 / -1;
   }
 </style>
