@@ -11,6 +11,7 @@ import { objects } from './en/objects';
 import { rights } from './en/rights';
 import { sequence } from './en/sequence';
 import { subject } from './en/subject';
+import { workloads } from './en/workloads';
 import { ko } from './ko';
 import { charts as chartsInKorean } from './ko/charts';
 import { check as checkInKorean } from './ko/check';
@@ -23,6 +24,7 @@ import { objects as objectsInKorean } from './ko/objects';
 import { rights as rightsInKorean } from './ko/rights';
 import { sequence as sequenceInKorean } from './ko/sequence';
 import { subject as subjectInKorean } from './ko/subject';
+import { workloads as workloadsInKorean } from './ko/workloads';
 
 const english = {
   ...charts,
@@ -36,6 +38,7 @@ const english = {
   ...rights,
   ...sequence,
   ...subject,
+  ...workloads,
 };
 const korean: Record<keyof typeof english, string> = {
   ...chartsInKorean,
@@ -49,6 +52,7 @@ const korean: Record<keyof typeof english, string> = {
   ...rightsInKorean,
   ...sequenceInKorean,
   ...subjectInKorean,
+  ...workloadsInKorean,
 };
 Object.assign(en, english);
 Object.assign(ko, korean);

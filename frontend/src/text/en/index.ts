@@ -24,6 +24,7 @@ import { pictures } from './pictures';
 import { raft } from './raft';
 import type { rights } from './rights';
 import type { subject } from './subject';
+import type { workloads } from './workloads';
 import { saved } from './saved';
 import { scenes } from './scenes';
 import { scheduling } from './scheduling';
@@ -65,4 +66,4 @@ export const en = {
 } as const;
 
 /** With those of `../later.ts`. */
-export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof clip & typeof events & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights & typeof subject & typeof sequence);
+export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof clip & typeof events & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights & typeof subject & typeof sequence & typeof workloads);

@@ -1,15 +1,12 @@
 <!-- Draws a map of applications. Those that are joined to no other stand below it. -->
 <script lang="ts">
-  import ArrowLine from '../../pictures/figure/ArrowLine.svelte';
   import BoxView from '../../pictures/figure/BoxView.svelte';
   import { Fit } from '../../pictures/figure/fit.svelte';
   import Fitted from '../../pictures/figure/Fitted.svelte';
-  import { alongPath } from '../../pictures/figure/geometry';
-  import { arrow } from '../../pictures/figure/make';
-  import Traveller from '../../pictures/figure/Traveller.svelte';
   import { t } from '../../text/index.svelte';
   import type { ApplicationMap } from './map';
   import { type Ends, inOneColumn, layered, PLACE } from './mapLayout';
+  import Roads from './Roads.svelte';
 
   const { map }: { map: ApplicationMap } = $props();
   const fit = new Fit();
@@ -48,29 +45,12 @@
     bind:clientHeight={height}
   >
     <div class="map absolute" style:width="{layout.w}em" style:height="{layout.h}em">
-      <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
-        {#each map.roads as { source, target, count, isBroken }, at (`${source} ${target}`)}
-          <ArrowLine
-            arrow={arrow(source, target, {
-              tone: isBroken ? 'bad' : count > 0 ? 'pink' : 'plain',
-              dashed: count === 0,
-            })}
-            points={ways[at]!}
-            {bend}
-          />
-        {/each}
-      </svg>
-      {#each map.roads as { source, target, count, isBroken }, at (`${source} ${target}`)}
-        {#if count > 0}<Traveller
-            points={alongPath(ways[at]!, bend)}
-            beat={count}
-            tone={isBroken ? 'bad' : 'pink'}
-          />{/if}
-      {/each}
+      <Roads roads={map.roads} {ways} {bend} />
       {#each places as box (box.id)}
         {@const rect = layout.rects.get(box.id)}
         {#if rect}<div
             class="place grid absolute"
+            style={map.paints[box.id]}
             style:left="{rect.x}em"
             style:top="{rect.y}em"
             style:width="{rect.w}em"
@@ -84,6 +64,7 @@
   <div class="loose flex wrapping middle">
     {#each places.filter(({ id }) => !layout.rects.has(id)) as box (box.id)}<div
         class="place grid"
+        style={map.paints[box.id]}
         style:min-width="{PLACE.w}em"
       >
         <BoxView {box} />
@@ -116,7 +97,16 @@
   .place :global(.fig-box) {
     gap: 0;
     min-width: 0;
-    padding: 0.1em 0.3em;
+    padding: 0.1em 0.3em 0.1em 0.6em;
+  }
+
+  .place :global(.fig-box)::after {
+    position: absolute;
+    inset: 0.2em auto 0.2em 0.15em;
+    width: 0.32em;
+    border-radius: 0.2em;
+    background: var(--app, none);
+    content: '';
   }
 
   .place :global(.fig-title) {

@@ -3,6 +3,7 @@ import { box } from '../../pictures/figure/make';
 import { serviceAddress, serviceName, standingText, toneOf, troubleText } from '../../pictures/services/services';
 import { groupBy } from '../../model/groupBy';
 import type { AppRecord, AvailabilityRecord, Box, NeedsRecord, TrafficRecord } from '../../wire';
+import { applicationOf, paintAt } from '../overview/workers/pods';
 import { type Application, concerns, type Deployed, leadsTo, podsOf, type Selection } from './applications';
 import { idOf, livePodBox, objectBox, shortened } from './boxes';
 
@@ -18,12 +19,16 @@ export interface Road {
 export interface ApplicationMap {
   places: Box[];
   roads: Road[];
+  /** The colour of each place that is an application, as CSS properties. */
+  paints: Record<string, string>;
 }
 
 export interface Relations {
   needs: readonly NeedsRecord[];
   services: ReadonlyMap<string, AvailabilityRecord>;
   traffic: readonly TrafficRecord[];
+  /** The applications in the order of their colours. */
+  colours: readonly string[];
 }
 
 const MOST_PLACES = 60;
@@ -33,22 +38,21 @@ const WORST_FIRST = ['down', 'failing', 'partly', 'up'];
 
 const keyOf = ({ namespace, name }: AppRecord) => `${namespace}/${name}`;
 
-/** A Service is drawn as the applications behind it, or as a junction if there is none. Null: nothing is joined, or there is too much. */
+/** An application without Pods stays behind the Service of its name. */
+export const isBehind = (service: AppRecord, application: Application): boolean =>
+  concerns(service, application) ||
+  (podsOf(application).length === 0 && keyOf(service) === `${application.namespace}/${application.name}`);
+
+/** A Service is drawn as the applications behind it, or as a junction if there is none. Null: there is too much. */
 export function mapOf(
   { applicationAt }: Deployed,
   { applications, others }: Selection,
-  { needs, services, traffic }: Relations,
+  { needs, services, traffic, colours }: Relations,
 ): ApplicationMap | null {
   if (applications.length > MOST_PLACES) return null;
   const listed = others.filter(({ role }) => role === 'service');
   const behind = new Map(
-    listed.map((service) => [
-      keyOf(service),
-      applications.filter(
-        (each) =>
-          concerns(service, each) || (podsOf(each).length === 0 && keyOf(service) === `${each.namespace}/${each.name}`),
-      ),
-    ]),
+    listed.map((service) => [keyOf(service), applications.filter((each) => isBehind(service, each))]),
   );
   const missing = [...services.values()].filter(({ service, is_missing }) => is_missing && !behind.has(service));
   for (const { service } of missing) behind.set(service, []);
@@ -121,9 +125,13 @@ export function mapOf(
   ].map((place) => ({ ...place, kind: place.state ? '' : place.kind }));
   const ids = new Set(places.map(({ id }) => id));
   const drawn = roads.filter(({ source, target }) => ids.has(source) && ids.has(target));
-  return drawn.length > 0 && drawn.length <= MOST_ROADS && places.length <= MOST_PLACES
-    ? { places, roads: drawn }
-    : null;
+  const paints = Object.fromEntries(applications.map((each) => [each.key, paintOf(each, colours)]));
+  return drawn.length <= MOST_ROADS && places.length <= MOST_PLACES ? { places, roads: drawn, paints } : null;
+}
+
+function paintOf(application: Application, colours: readonly string[]): string {
+  const [pod] = podsOf(application);
+  return paintAt(colours.indexOf(pod ? applicationOf(pod) : `${application.namespace}/${application.name}`));
 }
 
 const isDown = (service: AvailabilityRecord | undefined) => service !== undefined && toneOf(service) === 'bad';

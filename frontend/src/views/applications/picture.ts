@@ -1,9 +1,10 @@
 /** Chooses what the Applications draw, and in which way. Pure functions. */
-import type { AppRecord, AvailabilityRecord, Border, Box, Graph, NeedsRecord, PodRecord, TrafficRecord } from '../../wire';
+import type { AppRecord, AutoscalerRecord, AvailabilityRecord, Border, Box, BudgetRecord, Graph, NeedsRecord, PodRecord, TrafficRecord } from '../../wire';
 import { ADDON_NAMESPACES } from '../../parts/namespaces';
 import { deployedOf, podAddress, podsOf, type Selection, selectionIn, selectionOf, trafficOf } from './applications';
 import { cardsGraph } from './cards';
 import { currentRequests } from './currentRequests';
+import { type Column, columnsOf } from './columns';
 import { type ApplicationMap, mapOf } from './map';
 import { networkGraph } from './network';
 import { hasRollout, namespaceGraph, ownersGraph } from './owners';
@@ -12,6 +13,7 @@ export const [OWN, EVERY] = ['', '*'];
 const MOST_LIVE = 3;
 const MOST_MARKED = 6;
 const MOST_OTHERS = 10;
+const NO_GRAPH: Graph = { form: 'graph', columns: [], arrows: [] };
 
 export interface Tables {
   records: ReadonlyMap<string, AppRecord>;
@@ -19,6 +21,8 @@ export interface Tables {
   traffic: readonly TrafficRecord[];
   needs?: readonly NeedsRecord[];
   services?: ReadonlyMap<string, AvailabilityRecord>;
+  autoscalers?: readonly AutoscalerRecord[];
+  budgets?: readonly BudgetRecord[];
 }
 
 export interface Wanted {
@@ -33,6 +37,10 @@ export interface Wanted {
   /** The address of something in the application that the user has opened. */
   opened: string;
   cardsInRow: number;
+  /** So many applications can be opened side by side. */
+  mostColumns?: number;
+  /** The applications in the order of their colours. */
+  colours?: readonly string[];
   /** The step has a rollout at some instant, so it is drawn as one all the time. */
   rollsOut?: boolean;
   /** Beside a task: what has come and gone since then is marked, as in a step. */
@@ -47,9 +55,10 @@ export interface Wanted {
 
 export interface Drawn {
   graph: Graph;
-  /** `opened`: one of many applications; `few`: all, in the same detail. */
-  shows: 'nothing' | 'map' | 'cards' | 'opened' | 'few';
+  /** `opened`: one of many applications; `few`: all, in the same detail; `columns`: all, each with what it consists of. */
+  shows: 'nothing' | 'columns' | 'map' | 'cards' | 'opened' | 'few';
   map?: ApplicationMap;
+  columns?: Column[];
   namespaces: string[];
   rollsOut?: boolean;
 }
@@ -64,7 +73,7 @@ function withNewPods(graph: Graph, { applications }: Selection, sinceNs: number)
   return { ...graph, columns: graph.columns.map((column) => column.map(marked)) };
 }
 
-export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false, isNarrow = false, isLow = false, spreadNs = sinceNs, changedNs = isStep ? sinceNs : undefined }: Wanted): Drawn {
+export function pictureOf({ records, pods, traffic, needs = [], services = new Map(), autoscalers = [], budgets = [] }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, mostColumns = 0, colours = [], rollsOut = false, isNarrow = false, isLow = false, spreadNs = sinceNs, changedNs = isStep ? sinceNs : undefined }: Wanted): Drawn {
   const isScene = marks.length > 0;
   const deployed = deployedOf(records, pods, (gone) => gone.gone_ns! >= (changedNs ?? Infinity));
   // Live, the requests of Pods that are gone would crowd out the present ones.
@@ -88,8 +97,11 @@ export function pictureOf({ records, pods, traffic, needs = [], services = new M
   const all = isEmpty(marked) ? selectionIn(deployed, (name) => (namespace === OWN ? !ADDON_NAMESPACES.test(name) : namespace === EVERY || name === namespace)) : marked;
   if (fits(all, isScene || (changedNs !== undefined && !isStep) ? MOST_MARKED : MOST_LIVE)) return { graph: changedNs === undefined ? detail(all) : withNewPods(detail(all), all, changedNs), shows: isEmpty(all) ? 'nothing' : 'few', namespaces, rollsOut: hasRollout(all) };
   const one = selectionOf(deployed, isScene ? [] : [opened]);
+  // Columns already show a workload and its Pods, but not the requests of a Service, an Ingress or a policy.
+  const mayHaveColumns = all.applications.length > 0 && all.applications.length <= mostColumns && !deployed.others.some(({ address, role }) => address === opened && role !== 'claim');
+  const map = !isScene && (isEmpty(one) || mayHaveColumns) ? mapOf(deployed, all, { needs, services, traffic: ways, colours }) : null;
+  if (map && mayHaveColumns && map.places.length <= mostColumns) return { graph: NO_GRAPH, shows: 'columns', map, columns: columnsOf(map, all, { services, autoscalers, budgets }), namespaces };
   if (!isEmpty(one) && one.applications.length <= MOST_MARKED) return { graph: detail(one), shows: 'opened', namespaces };
-  const map = isEmpty(one) && !isScene ? mapOf(deployed, all, { needs, services, traffic: ways }) : null;
-  if (map) return { graph: { form: 'graph', columns: [], arrows: [] }, shows: 'map', map, namespaces };
+  if (map && map.roads.length > 0 && isEmpty(one)) return { graph: NO_GRAPH, shows: 'map', map, namespaces };
   return { graph: cardsGraph(deployed, isEmpty(one) ? all : one, ways, cardsInRow), shows: isEmpty(one) ? 'cards' : 'opened', namespaces };
 }
