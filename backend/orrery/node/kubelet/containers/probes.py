@@ -124,6 +124,7 @@ class Prober:
         since_ns = self._process.wall_ns() - status.started_ns
         await sleep(max(0, int(spec.get("initialDelaySeconds") or 0) * SECOND - since_ns))
         run, last, due_ns = 0, None, self._process.now_ns
+        started_by = self._process.kernel.cause
         while True:
             self._process.kernel.cause = NO_CAUSE
             due_ns = min(due_ns, self._process.now_ns)  # a probe out of turn begins a new period
@@ -143,6 +144,8 @@ class Prober:
                 last = answer.success
                 needed = int(spec.get("successThreshold" if last else "failureThreshold") or (1 if last else 3))
                 if run >= needed and self.verdicts.get(key) != last:
+                    if last and probe != "liveness":  # becoming ready is part of what has started the container
+                        self._process.kernel.cause, started_by = started_by, NO_CAUSE
                     self._decide(pod, container, key, probe, answer)
                     if probe == "startup" or (probe == "liveness" and not last):
                         return  # startup succeeded, or the container is about to be killed
