@@ -138,3 +138,11 @@ def test_a_winner_with_longer_bars_is_explained_by_the_requests_that_the_schedul
         run(f"free-{number}", f"worker-{2 + number % 2}")
     run("new")
     assert "by the scheduler's count, which differs from the bars" in cluster.transcript()
+
+
+def test_what_follows_from_a_passed_readiness_probe_stays_in_the_flow_of_the_rollout(cluster):
+    cluster.click("new-version", "deployments/frontend", 0)
+    cluster.finish()
+    flows = cluster.stories()[-1].flows
+    counts = {english(hop.label): hop.count for hop in cluster.records("hop") if hop.flow in flows}
+    assert counts["create Pod"] == 3

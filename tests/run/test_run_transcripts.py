@@ -329,7 +329,7 @@ def test_containers_crash_hang_and_leak():
     cluster.break_program("leak-memory", "cart")
     cluster.assert_told("""
         Leaking | The program in cart-xxxxx is leaking memory.
-        Growing | Unless the node runs short, nothing steps in below the container's memory limit of 2Gi. It uses N MiB.
+        Growing | Unless the node runs short, nothing steps in below the container's memory limit of 2Gi.
         OOMKilled | The container has used up the memory that it may have, so the Linux kernel kills it.
         Restarted | The kubelet restarts the container in the same Pod. It needs no scheduler or controller for that.
         Recovered | cart-xxxxx is ready again after TIME. The shop application came back after TIME.

@@ -34,7 +34,7 @@ const application = (name: string, age: number) => [
 function tablesWith(...more: object[]): Tables {
   const records = [...application('web', 1), ...application('cart', 2), ...more] as { type: string; id: string }[];
   const table = (type: string) => new Map(records.filter((each) => each.type === type).map((each) => [each.id, each]));
-  return { table } as Tables;
+  return { table } as unknown as Tables;
 }
 const step = (fields: Partial<StepView>): StepView => ({ ...story(1, [100]).steps[0]!, ...fields });
 const BOTH = step({ about: ['host:a', 'pod:web', 'pod:cart'] });
