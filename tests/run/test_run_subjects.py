@@ -38,7 +38,7 @@ def test_requests_go_to_a_dead_pod_until_its_node_is_not_ready(cluster):
     assert (service.silent, len(service.answering)) == ((uid(dead),), 2)
     assert service.success == pytest.approx(2 / 3 * needed / 100, abs=1)
     waiting = record(cluster, f"reconciliation/host:{node}").decision
-    assert phrases(waiting) == ["Node controller", "heartbeats", "none", "waits 50 s"]
+    assert phrases(waiting) == ["Node controller", "heartbeats", "silence", "waits 50 s"]
 
     cluster.wait(60)
     assert record(cluster, "availability/shop/frontend").silent == ()

@@ -86,7 +86,7 @@ class PaceController:
         self._stories = projections.stories
         self._reading = ReadingPace(projections.stories)
         self._hold: StepHold | None = None
-        self._moments_seen = 0
+        self._moments_seen = self._steps_seen = 0
         self._clock = clock
         self.mode: Mode = "cinematic"
         self.every_message = False
@@ -418,7 +418,8 @@ class PaceController:
                 self._stop_here()
         if self._moments_seen != self._moments.count + self._stories.changes:
             self._moments_seen = self._moments.count + self._stories.changes
-            if self._is_cinematic() or self._hold is not None:
+            is_step, self._steps_seen = self._steps_seen != self._stories.changes, self._stories.changes
+            if self._is_cinematic() or self._hold is not None or (is_step and self._shows_steps()):
                 self._stop_here()  # so that the recording has the records of this instant
         if self._goal == "event" and kind is not MessageReceived and self._is_step(event):
             self._stop_here()
@@ -445,6 +446,10 @@ class PaceController:
 
     def _is_cinematic(self) -> bool:
         return self.mode == "cinematic" and self.watched and self._goal is None
+
+    def _shows_steps(self) -> bool:
+        """Whether a viewer can return to a story's steps, which then need the records of their own instants."""
+        return self.mode == "real-time" and self.watched and self.pages_tell and self._goal is None
 
     def _on_flow(self, event: FlowStarted) -> None:
         if event.kind == "request" and self._retries.begin(event):

@@ -119,7 +119,7 @@
   }
 
   .shared {
-    padding-right: 32.5rem;
+    width: calc(100% - 32.5rem);
   }
 
   .square {

@@ -6,6 +6,7 @@ export const subject = {
   'subject.oldSet': 'old ReplicaSet',
   'subject.newSet': 'new ReplicaSet',
   'subject.ready': '{ready} of {wanted} ready',
+  'subject.surplus': '{ready} → {wanted} Pods',
   'subject.zero': 'scaled to 0',
   'subject.leaks': '{pod} leaks memory',
   'subject.pending': 'no node yet; requests {amounts}',

@@ -6,6 +6,7 @@ export const subject = {
   'subject.oldSet': '이전 ReplicaSet',
   'subject.newSet': '새 ReplicaSet',
   'subject.ready': '준비 {ready}/{wanted}',
+  'subject.surplus': '{ready}개 → {wanted}개',
   'subject.zero': '0개로 축소',
   'subject.leaks': '{pod} 메모리 누수',
   'subject.pending': '노드 미배정, 요청량 {amounts}',

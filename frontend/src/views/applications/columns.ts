@@ -101,7 +101,8 @@ function recordItem(record: AppRecord): Item {
 function ownerItem(owner: AppRecord): Item {
   const item = recordItem(owner);
   if (owner.desired === null) return { ...item, states: [item.states[0] || owner.detail] };
-  return { ...item, states: [...item.states, `${owner.actual}/${owner.desired}`] };
+  const { actual, desired } = owner;
+  return { ...item, states: [...item.states, actual > desired ? `${actual} → ${desired}` : `${actual}/${desired}`] };
 }
 
 function serviceItem(service: AppRecord, availability: AvailabilityRecord | undefined): Item {

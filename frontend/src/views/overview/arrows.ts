@@ -6,7 +6,7 @@ import { PROTOCOLS } from '../../parts/protocols';
 import type { ShownStory } from '../../state/shownStory';
 import { localize } from '../../text/index.svelte';
 import type { Arrow, HopRecord } from '../../wire';
-import { API } from './layout/plane';
+import { API, CONTROLLERS } from './layout/plane';
 
 export interface Exchange {
   arrow: Arrow;
@@ -66,16 +66,18 @@ function withoutEndpoints(hops: readonly HopRecord[]): readonly HopRecord[] {
 
 /**
  * The messages of a step: those of its actors since the step before it, and at most a little older than itself. A step
- * that is blocked keeps older attempts. An earlier step may have sent the same kind, so they have no counts.
+ * that is blocked keeps older attempts. An earlier step may have sent the same kind, so they have no counts. Of a
+ * controller's messages about Pods, only the latest belongs to its current decision.
  */
 export function hopsOfStep(hops: readonly HopRecord[], story: ShownStory, actors: readonly string[]): HopRecord[] {
   const { whole, step, index } = story;
   const afterNs =
     index === 0 || step.tone === 'bad' ? 0 : Math.max(whole.steps[index - 1]!.time_ns, step.from_ns - LEADS_NS);
-  return hops
+  const own = hops
     .filter(({ flow, last_ns }) => whole.flows.includes(flow) && last_ns >= afterNs)
-    .filter(({ source, target }) => actors.includes(source) || actors.includes(target))
-    .map((hop) => ({ ...hop, count: 1 }));
+    .filter(({ source, target }) => actors.includes(source) || actors.includes(target));
+  const decided = own.filter(({ source, label }) => source === CONTROLLERS && localize(label).includes('Pod'));
+  return own.filter((hop) => !decided.includes(hop) || hop === latest(decided)).map((hop) => ({ ...hop, count: 1 }));
 }
 
 export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecord[] = hops): Exchange[] {

@@ -25,7 +25,7 @@ WAITS = localized("waits", "기다림")
 NOTHING = localized("nothing", "변경 없음")
 READY_NODE = localized("a Ready node", "Ready 노드")
 HEARTBEATS = localized("heartbeats", "하트비트")
-_NO_HEARTBEAT = localized("none", "오지 않음")
+_NO_HEARTBEAT = localized("silence", "오지 않음")
 _OLD_POD_GONE = localized("old Pod gone", "이전 Pod 종료")
 _NEW_PODS = localized("new Pods", "새 Pod")
 _VOLUMES = localized("Attach/detach controller", "볼륨 연결 컨트롤러")
@@ -40,12 +40,12 @@ def decided(controller: str, wants: str, sees: str, does: str) -> Reconciliation
 
 def counted(kind: str, wanted: int, found: int, changed: int) -> Reconciliation:
     """Returns the decision of a controller that has too few or too many Pods."""
-    does = (
-        localized("creates {count}", "{count}개 생성", count=changed)
-        if found < wanted
-        else localized("deletes {count}", "{count}개 삭제", count=changed)
-    )
+    does = localized("creates {count}", "{count}개 생성", count=changed) if found < wanted else deletes(changed)
     return decided(controller_name(kind.lower()), has_pods(wanted), has_pods(found), does)
+
+
+def deletes(count: int) -> str:
+    return localized("deletes {count}", "{count}개 삭제", count=count)
 
 
 def heartbeat_missed(does: str) -> Reconciliation:
@@ -139,7 +139,7 @@ def _of_autoscaler(reason: Reason) -> Reconciliation | None:
         case autoscaling.ScalingSlowed(reading, count) | autoscaling.ReplicasStabilized(reading, count):
             return measured(reading, localized("{count} for now", "당분간 {count}개", count=count))
         case autoscaling.MetricsMissing():
-            return decided(AUTOSCALER, localized("metrics", "측정값"), localized("none", "없음"), NOTHING)
+            return decided(AUTOSCALER, localized("metrics", "측정값"), localized("no metrics", "측정값 없음"), NOTHING)
     return None
 
 

@@ -19,7 +19,7 @@ export interface Seating {
 }
 
 export const NOBODY: Seating = { form: 0, slots: [] };
-const [GAP, CARD, CHIP, CHIP_WIDTH, LARGEST_DOT] = [0.2, 2.6, 1.7, 5.5, 1.9];
+const [GAP, CARD, CHIP, CHIP_WIDTH, LARGEST_DOT] = [0.2, 2.6, 1.7, 5.3, 1.9];
 /** Dots get smaller when there are more than each of these numbers. A kubelet runs 110 Pods; any number can wait. */
 const DOTS = [5, 12, 30, 60, 120, 500];
 export const MOST_SEATS = DOTS.at(-1)!;

@@ -7,7 +7,7 @@
   import { exercise } from '../../../state/exercise.svelte';
   import { store } from '../../../state/store.svelte';
   import { localize, t } from '../../../text/index.svelte';
-  import { firstFitting, shortName, styleOf } from '../layout/rects';
+  import { firstFitting, fitted, styleOf } from '../layout/rects';
   import { useMap } from '../map.svelte';
   import NoteView from '../NoteView.svelte';
   import Thing from '../Thing.svelte';
@@ -31,10 +31,13 @@
 
 {#if row().length > 0}
   <div class="services" data-testid="service-row">
-    {#each row() as { box, service, application, brief, isCalled, rect, isLow }, at (box.id)}
+    {#each row() as { box, service, application, brief, isCalled, rect, isLow, shorter }, at (box.id)}
       {@const name = localize(box.title)}
       {@const isSubject = !!service && service === map.focus?.service}
       {@const faint = !!map.focus && !isSubject && (box.tone === 'ok' || box.tone === 'plain')}
+      {@const hasSign = isLow && box.tone !== 'ok'}
+      {@const room = rect.w - (hasSign ? 3.3 : 2.2)}
+      {@const titles = [...(service && !isLow ? [t('service.title', { name })] : []), name, ...shorter]}
       {#if isCalled && !isLow}<CallLine {service} from={row()[at - 1]!.rect} to={rect} />{/if}
       <Thing
         box={{ ...box, faint }}
@@ -44,11 +47,8 @@
       >
         <span class="words">
           <i class="painted rigid"></i>
-          <b class="clip weight-650">
-            {(service && firstFitting([t('service.title', { name })], rect.w - (isLow ? 3.2 : 2))) ||
-              shortName(name, map.ownWords.get(service), rect.w - (isLow ? 3.2 : 1.8))}
-          </b>
-          {#if isLow}<Sign name={signOf(box.tone)} />{/if}
+          <b class="clip weight-650">{firstFitting(titles, room) ?? fitted(shorter[1] ?? titles.at(-1)!, room)}</b>
+          {#if hasSign}<Sign name={signOf(box.tone)} />{/if}
         </span>
         {#if !isLow}<NoteView
             note={{ text: localize(box.state), brief, tone: box.tone, ...(service && { icon: signOf(box.tone)! }) }}

@@ -68,15 +68,16 @@ export function chainOf(services: readonly AvailabilityRecord[], hasClients: boo
   });
 }
 
-/** If not all have a place, the last one counts the rest and names the one of them that is worst off. */
+/** If not all have a place, the last one counts the rest, and leads to the one of them that is worst off. */
 export function atMost(links: readonly Link[], places: number): readonly Link[] {
   if (links.length <= places) return links;
   const rest = links.slice(places - 1).map((each) => each.box);
   const worst = rest.find(({ tone }) => tone === 'bad') ?? rest.find(({ tone }) => tone === 'wait');
-  const title = worst ? `${worst.title as string} +${rest.length - 1}` : t('overview.others', { count: rest.length });
+  const brief = t('overview.others', { count: rest.length });
+  const title = worst ? `${worst.title as string} +${rest.length - 1}` : brief;
   return [
     ...links.slice(0, places - 1),
-    { ...NO_SERVICE, box: box('services', title, { tone: worst?.tone ?? 'ok', address: worst?.address ?? '' }) },
+    { ...NO_SERVICE, brief, box: box('services', title, { tone: worst?.tone ?? 'ok', address: worst?.address ?? '' }) },
   ];
 }
 

@@ -1,15 +1,16 @@
 /** The boxes of the Services and their clients, each with its place. */
 import type { Rect } from '../../../pictures/figure/geometry';
+import { serviceName } from '../../../pictures/services/services';
 import type { Tables } from '../../../state/store.svelte';
 import { t } from '../../../text/index.svelte';
 import type { PodRecord } from '../../../wire';
 import { type Layout, MOST_IN_CHAIN, servicePlaces } from '../layout/layout';
 import type { Memory } from '../memory';
-import { applicationOf } from '../workers/pods';
+import { applicationOf, ownWordsOf } from '../workers/pods';
 import { atMost, chainOf, clientsLink, inSteadyOrder, type Link } from './chain';
 
-/** `isLow`: it has room only for its name. */
-export type PlacedLink = Link & { rect: Rect; isLow: boolean };
+/** `isLow`: it has room only for its name. `shorter`: what can stand for a title that does not fit. */
+export type PlacedLink = Link & { rect: Rect; isLow: boolean; shorter: string[] };
 
 const TWO_LINES = 2.5;
 
@@ -31,7 +32,10 @@ export function rowOf(layout: Layout, memory: Memory, pods: readonly PodRecord[]
       : link;
   const places = servicePlaces(layout, services.length + Number(hasRoom));
   const links = atMost(chainOf(services, !!clients), places.length);
-  return [...(hasRoom ? [clients] : []), ...links].flatMap((link, at) =>
-    link ? [{ ...link, rect: places[at]!, isLow: places[at]!.h < TWO_LINES }] : [],
-  );
+  const ownWords = ownWordsOf(services.map(({ service }) => service));
+  return [...(hasRoom ? [clients] : []), ...links].flatMap((link, at) => {
+    if (!link) return [];
+    const shorter = link.service ? [serviceName(link.service), ...ownWords.get(link.service)!] : [link.brief].filter(Boolean);
+    return [{ ...link, rect: places[at]!, isLow: places[at]!.h < TWO_LINES, shorter }];
+  });
 }

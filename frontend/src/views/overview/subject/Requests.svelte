@@ -32,7 +32,7 @@
         const area = within(frame, plan.inside.pods);
         const own: Point[] = !hasLines
           ? [{ x: isDot ? rightOf(slot) : middle(slot).x, y: bottomOf(slot) }]
-          : feedOf(isDot ? area : slot, area, plan.laneY);
+          : feedOf(slot, area, plan.laneY);
         const points = hasLines ? [start, { x: start.x, y: plan.laneY }, ...own] : own;
         return [{ uid, points, end: points.at(-1)!, fails: silent.includes(uid) }];
       })

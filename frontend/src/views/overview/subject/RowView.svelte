@@ -8,7 +8,7 @@
   import { amountOf } from './amounts';
   import type { Focus } from './focus';
   import Gauge from './Gauge.svelte';
-  import { attachmentNote, evictionNote, pendingNote } from './notes';
+  import { attachmentNote, evictionNote, pendingNote, readyText } from './notes';
   import { isWell, type Row } from './rows';
   import Squares from './Squares.svelte';
 
@@ -23,7 +23,7 @@
     {@const age = row.age ? t(`subject.${row.age}Set`) : row.set.kind}
     {@const name = row.set.kind === 'ReplicaSet' ? `${age} ${firstFitting([row.version], 3.7) ?? ''}` : 'Pods'}
     {@const [ready, wanted] = [row.pods.filter(isWell).length, row.set.desired ?? 0]}
-    {@const count = ready + wanted > 0 ? t('subject.ready', { ready, wanted }) : t('subject.zero')}
+    {@const count = readyText(ready, wanted)}
     {@const width = row.age ? 7.6 + Math.min(3.7, textWidth(row.longest)) : textWidth(name)}
     <span class="rigid" style:min-width="{width}em">{name}</span>
     <Squares pods={row.pods} {wanted} room={room - width - 7.6} isOld={row.age === 'old'} />

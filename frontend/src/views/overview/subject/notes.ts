@@ -1,8 +1,13 @@
-/** What a budget, a waiting Pod and a volume say in one line. Pure functions. */
+/** What a ReplicaSet, a budget, a waiting Pod and a volume say in one line. Pure functions. */
 import { t } from '../../../text/index.svelte';
 import type { AppRecord, BudgetRecord, PodRecord, VolumeRecord } from '../../../wire';
 import type { Note } from '../troubles';
 import { amountOf } from './amounts';
+
+export function readyText(ready: number, wanted: number): string {
+  if (ready + wanted === 0) return t('subject.zero');
+  return t(ready > wanted ? 'subject.surplus' : 'subject.ready', { ready, wanted });
+}
 
 export function evictionNote({ allowed }: BudgetRecord, refused: readonly string[]): Note {
   if (refused.length === 0)

@@ -50,6 +50,10 @@
     border-radius: 0.4em;
   }
 
+  :global(.cluster-map .thing.process > .cover) {
+    inset-block: min(-2px, 50% - 12px);
+  }
+
   :global(.cluster-map:not(.lesson) .thing.process.faint) {
     border-color: transparent;
     background: color-mix(in srgb, var(--chip) 45%, transparent);

@@ -33,7 +33,7 @@ it.each([
 
 it('keeps shortened names apart and recognizable', () => {
   const names = ['cartservice', 'checkoutservice', 'currencyservice', 'adservice', 'recommendationservice', 'frontend'];
-  const words = ownWordsOf(names.map((name) => `shop/${name}`));
+  const words = ownWordsOf([...names, 'redis-cart'].map((name) => `shop/${name}`));
   expect(names.map((name) => shortName(name, words.get(`shop/${name}`), 5.2))).toEqual([
     'cart',
     'checkout',

@@ -63,7 +63,7 @@ function withoutSharedEnd(name: string, names: readonly string[]): string {
   return most > 1 ? name.slice(0, -ends[counts.indexOf(most)]!.length) : name;
 }
 
-/** For each application the words of its name that no other has, the longest first. One of them can stand for a long name. */
+/** For each application the words that can stand for its name, the longest first: its stem, or those that no other name has. */
 export function ownWordsOf(applications: readonly string[]): Map<string, string[]> {
   const names = applications.map((key) => key.split('/')[1]!);
   const wordsOf = (key: string) => {
@@ -72,11 +72,12 @@ export function ownWordsOf(applications: readonly string[]): Map<string, string[
   };
   const uses = groupBy(applications.flatMap(wordsOf), (word) => word);
   const isOwn = (word: string) => (word.length > 2 || /^[a-z]{2}$/.test(word)) && uses.get(word)!.length === 1;
+  const stems = groupBy(applications.map(wordsOf), (words) => words.join('-'));
   return new Map(
     applications.map((key) => [
       key,
       wordsOf(key)
-        .filter(isOwn)
+        .filter((word, _, all) => isOwn(word) || (all.length === 1 && stems.get(word)!.length === 1))
         .sort((a, b) => b.length - a.length),
     ]),
   );

@@ -15,7 +15,7 @@ from orrery.run.narration.stories.story import BY_CONTROLLER, StepText
 from orrery.run.narration.stories.teller import CONFIRMS_NS
 from orrery.run.narration.stories.wording import as_sentence, both, called, fitting, names, pod_addresses
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of, workloads_of
-from orrery.run.narration.subjects.phrases import decided
+from orrery.run.narration.subjects.phrases import decided, deletes
 from orrery.run.words.names import controller_name
 
 SLOW_STOP_NS = 6 * SECOND
@@ -132,8 +132,8 @@ class DeletionTeller(CommandTeller):
                 ),
                 about=[f"pod:{uid}" for uid in self._doomed],
                 decision=decided(
-                    controller_name("garbage-collector"), localized("an owner", "소유자"), localized("none", "없음"),
-                    localized("deletes {count}", "{count}개 삭제", count=len(self._doomed)),
+                    controller_name("garbage-collector"), localized("an owner", "소유자"),
+                    localized("no owner", "소유자 없음"), deletes(len(self._doomed)),
                 ),
             )
         )
