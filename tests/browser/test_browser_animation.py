@@ -48,7 +48,7 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
         "message", "stored", "asks", "fits", "score", "lot", "choice", "bound", "sandbox", "image", "container"
     ]
     assert "needs 1 CPU" in last["asks"]["text"] and " free" in last["asks"]["text"]
-    assert "same for all" in last["score"]["text"] and "random pick" in last["choice"]["text"]
+    assert "base score" in last["score"]["text"] and "random pick" in last["choice"]["text"]
     assert "10.244." in last["sandbox"]["text"] and "container" in last["container"]["text"].split()
     if motion == "reduce":
         assert all(len(each["places"]) <= 3 for each in played), "only a change of size moves the Pod"

@@ -8,7 +8,7 @@ from aetcd.rpc import rpc_pb2
 from orrery.cluster import default_config
 from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.kernel import SECOND
-from orrery.machinery.resources import CONFIGMAPS
+from orrery.machinery.resources import CONFIGMAPS, PODS
 from orrery.run.pace.controller import CATCH_UP, MAX_BEHIND_S, PaceController
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import api, manifests, state
@@ -208,3 +208,14 @@ def test_an_outage_under_load_is_slow_enough_to_watch(paced: PacedCluster) -> No
     world.actions.delete("pods", "default", "load")
     world.kernel.run_for(70 * SECOND)
     assert not world.projections.load.is_disturbed(world.kernel.now_ns), "without the load, time may pass fast again"
+
+
+def test_in_real_time_each_step_of_a_story_ends_a_segment_so_that_it_has_its_own_records(paced: PacedCluster) -> None:
+    world, pace = paced.world, paced.pace
+    pace.mode, pace.factor, pace.pages_tell = "real-time", 60.0, True
+    api.send(world, "web", "POST", PODS.path("default"), manifests.pod("web"))
+    ends_ns: list[int] = []
+    paced.watch(0.5, lambda: ends_ns.append(world.kernel.now_ns))
+    story = world.projections.stories.latest
+    assert story.state == "done" and len(story.steps) > 4
+    assert [step.text.key for step in story.steps if step.time_ns not in ends_ns] == []

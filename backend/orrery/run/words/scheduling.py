@@ -23,7 +23,7 @@ _REASONS = {
     "were unschedulable": CORDONED,
     "untolerated taint": localized("taint", "테인트"),
     "PersistentVolume's node affinity": localized("volume elsewhere", "볼륨이 다른 곳에"),
-    "node affinity/selector": localized("no match", "조건 불일치"),
+    "node affinity/selector": localized("labels don't match", "레이블 불일치"),
     "existing pods anti-affinity": localized("other Pod's rule", "기존 Pod의 규칙"),
     "pod anti-affinity": localized("anti-affinity", "안티어피니티"),
     "pod affinity": localized("affinity", "어피니티"),

@@ -7,6 +7,7 @@ export const subject = {
   'subject.newSet': 'new ReplicaSet',
   'subject.ready': '{ready} of {wanted} ready',
   'subject.surplus': '{ready} → {wanted} Pods',
+  'subject.listed': '{listed} listed ready, {ready} {ready|runs|run}',
   'subject.zero': 'scaled to 0',
   'subject.leaks': '{pod} leaks memory',
   'subject.pending': 'no node yet; requests {amounts}',

@@ -7,6 +7,7 @@ export const subject = {
   'subject.newSet': '새 ReplicaSet',
   'subject.ready': '준비 {ready}/{wanted}',
   'subject.surplus': '{ready}개 → {wanted}개',
+  'subject.listed': 'Ready 표시 {listed}개, 실행 {ready}개',
   'subject.zero': '0개로 축소',
   'subject.leaks': '{pod} 메모리 누수',
   'subject.pending': '노드 미배정, 요청량 {amounts}',

@@ -37,6 +37,7 @@
       last,
       last.replace(' ', '\n'),
       last.split('\u00a0')[0]!,
+      last.replace(/^change /, ''),
       last.split(/:? /)[0]!,
     ];
     return (

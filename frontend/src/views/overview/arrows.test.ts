@@ -82,3 +82,17 @@ it('gives a step only the messages that its actors have sent since the step befo
   const found = hopsOfStep([...hops, { ...hops[2]!, flow: 8 }], shown, ['kube-scheduler']);
   expect(found.map(({ label, count }) => [label, count])).toEqual([['bind Pod', 1]]);
 });
+
+it('labels a refused arrow with the refusal, although other requests have succeeded', () => {
+  const answers = [
+    { ...hop('kube-apiserver', 'kubectl', '429 Too Many Requests', 21), failed: true, flow: 7 },
+    { ...hop('kube-apiserver', 'kubectl', '201 Created', 22), flow: 7 },
+  ];
+  const whole = story(7, [10, 20]);
+  const drawn = (tone: 'wait' | 'plain') => {
+    const shown = { whole, index: 1, step: { ...whole.steps[1]!, tone }, isEnding: false, explains: [] };
+    return exchangesOf(hopsOfStep(answers, shown, ['kubectl'])).map(({ arrow }) => [arrow.label, arrow.refused]);
+  };
+  expect(drawn('wait')).toEqual([['429 Too Many Requests', true]]);
+  expect(drawn('plain')).toEqual([['201 Created', false]]);
+});

@@ -31,6 +31,7 @@ const sideOf = (role: string, other: string) =>
       : WORKERS;
 
 const latest = (hops: readonly HopRecord[]) => hops.reduce((a, b) => (b.last_ns >= a.last_ns ? b : a));
+const wayOf = ({ source, target }: HopRecord) => `${source}>${target}`;
 const isRequest = ({ target, protocol }: HopRecord) => target === API && protocol === 'api';
 
 /**
@@ -67,7 +68,8 @@ function withoutEndpoints(hops: readonly HopRecord[]): readonly HopRecord[] {
 /**
  * The messages of a step: those of its actors since the step before it, and at most a little older than itself. A step
  * that is blocked keeps older attempts. An earlier step may have sent the same kind, so they have no counts. Of a
- * controller's messages about Pods, only the latest belongs to its current decision.
+ * controller's messages about Pods, only the latest belongs to its current decision. A step about trouble shows the
+ * messages that have failed in place of others on the same way.
  */
 export function hopsOfStep(hops: readonly HopRecord[], story: ShownStory, actors: readonly string[]): HopRecord[] {
   const { whole, step, index } = story;
@@ -77,7 +79,12 @@ export function hopsOfStep(hops: readonly HopRecord[], story: ShownStory, actors
     .filter(({ flow, last_ns }) => whole.flows.includes(flow) && last_ns >= afterNs)
     .filter(({ source, target }) => actors.includes(source) || actors.includes(target));
   const decided = own.filter(({ source, label }) => source === CONTROLLERS && localize(label).includes('Pod'));
-  return own.filter((hop) => !decided.includes(hop) || hop === latest(decided)).map((hop) => ({ ...hop, count: 1 }));
+  const refused = step.tone === 'bad' || step.tone === 'wait' ? own.filter(({ failed }) => failed).map(wayOf) : [];
+  return own
+    .filter(
+      (hop) => (!decided.includes(hop) || hop === latest(decided)) && (hop.failed || !refused.includes(wayOf(hop))),
+    )
+    .map((hop) => ({ ...hop, count: 1 }));
 }
 
 export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecord[] = hops): Exchange[] {
@@ -85,7 +92,10 @@ export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecor
   const groups = groupBy(ordered, ({ source, target }) => `${sideOf(source, target)}>${sideOf(target, source)}`);
   return [...groups].map(([key, group], index) => {
     const last = latest(group);
-    const labels = [...groupBy(group, ({ label }) => localize(label))]
+    const ways = [...groupBy(group, wayOf).values()].map(latest);
+    const refused = ways.every(({ failed }) => failed);
+    const alike = group.filter(({ failed }) => failed === refused);
+    const labels = [...groupBy(alike, ({ label }) => localize(label))]
       .filter(([label]) => label)
       .map(([label, same]) => {
         const count = same.reduce((sum, hop) => sum + hop.count, 0);
@@ -96,8 +106,6 @@ export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecor
       labels,
       [source, target].some((side) => side === WORKERS || side.endsWith('manager')),
     );
-    const ways = [...groupBy(group, (hop) => `${hop.source}>${hop.target}`).values()].map(latest);
-    const refused = ways.every(({ failed }) => failed);
     const endsOf = (isLost: boolean) =>
       ways
         .filter(({ failed }) => (failed && !refused) === isLost)

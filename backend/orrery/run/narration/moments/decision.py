@@ -16,7 +16,7 @@ from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.scheduler.reporting.why import deciding_scores
 
 MOST_VICTIMS = 2  # that are named
-_NO_REQUESTS = localized("no requests", "요청량 없음")
+_NO_REQUESTS = localized("requests nothing", "요청량 없음")
 _DOMAIN = re.compile(r"[\w.-]+\.[a-z]+/")  # of a label's key
 
 
@@ -80,7 +80,7 @@ def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
     least = {plugin: min(own.get(plugin, 0) for own in points.values()) for plugin in plugins}
     if nodes:
         shared = tuple(NodeResult(node=node, points=sum(least.values())) for node in points)
-        yield DecisionPart("score", {"label": localized("same for all", "공통"), "nodes": shared})
+        yield DecisionPart("score", {"label": localized("base score", "기본 점수"), "nodes": shared})
     for place, plugin in enumerate(plugins):
         more = [NodeResult(node=node, points=own.get(plugin, 0) - least[plugin]) for node, own in points.items()]
         if any(each.points for each in more):

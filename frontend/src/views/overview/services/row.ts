@@ -35,7 +35,9 @@ export function rowOf(layout: Layout, memory: Memory, pods: readonly PodRecord[]
   const ownWords = ownWordsOf(services.map(({ service }) => service));
   return [...(hasRoom ? [clients] : []), ...links].flatMap((link, at) => {
     if (!link) return [];
-    const shorter = link.service ? [serviceName(link.service), ...ownWords.get(link.service)!] : [link.brief].filter(Boolean);
+    const shorter = link.service
+      ? [serviceName(link.service), ...ownWords.get(link.service)!]
+      : [link.brief].filter(Boolean);
     return [{ ...link, rect: places[at]!, isLow: places[at]!.h < TWO_LINES, shorter }];
   });
 }

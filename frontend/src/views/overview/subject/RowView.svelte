@@ -14,7 +14,7 @@
 
   /** `room`: its width in em. */
   const { row, gauge, room }: { row: Row; gauge: Focus['gauge']; room: number } = $props();
-  const [LONGEST_NAME, KILLED] = [7, 'OOMKilled'];
+  const [LONGEST_NAME, KILLED, FEWEST_SQUARES] = [7, 'OOMKilled', 5];
   const metricOf = (name: string) => (name === 'cpu' ? 'CPU' : fitted(name, LONGEST_NAME));
 </script>
 
@@ -23,10 +23,15 @@
     {@const age = row.age ? t(`subject.${row.age}Set`) : row.set.kind}
     {@const name = row.set.kind === 'ReplicaSet' ? `${age} ${firstFitting([row.version], 3.7) ?? ''}` : 'Pods'}
     {@const [ready, wanted] = [row.pods.filter(isWell).length, row.set.desired ?? 0]}
-    {@const count = readyText(ready, wanted)}
     {@const width = row.age ? 7.6 + Math.min(3.7, textWidth(row.longest)) : textWidth(name)}
+    {@const count = readyText(ready, wanted, row.pods.filter((pod) => pod.ready).length, room - width - FEWEST_SQUARES)}
     <span class="rigid" style:min-width="{width}em">{name}</span>
-    <Squares pods={row.pods} {wanted} room={room - width - 7.6} isOld={row.age === 'old'} />
+    <Squares
+      pods={row.pods}
+      {wanted}
+      room={room - width - Math.max(7.6, textWidth(count) + 1)}
+      isOld={row.age === 'old'}
+    />
     <b class="push-end weight-600">{count}</b>
   {:else if row.kind === 'pending'}<NoteView note={pendingNote(row.pod)} {room} />
   {:else if row.kind === 'target'}

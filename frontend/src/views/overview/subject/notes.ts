@@ -1,12 +1,15 @@
 /** What a ReplicaSet, a budget, a waiting Pod and a volume say in one line. Pure functions. */
 import { t } from '../../../text/index.svelte';
 import type { AppRecord, BudgetRecord, PodRecord, VolumeRecord } from '../../../wire';
+import { firstFitting } from '../layout/rects';
 import type { Note } from '../troubles';
 import { amountOf } from './amounts';
 
-export function readyText(ready: number, wanted: number): string {
+/** `listed`: the Pods that are ready according to the API, which may not know yet that some have stopped. */
+export function readyText(ready: number, wanted: number, listed: number, room: number): string {
   if (ready + wanted === 0) return t('subject.zero');
-  return t(ready > wanted ? 'subject.surplus' : 'subject.ready', { ready, wanted });
+  const unnoticed = listed > ready && firstFitting([t('subject.listed', { listed, ready })], room);
+  return unnoticed || t(ready > wanted ? 'subject.surplus' : 'subject.ready', { ready, wanted });
 }
 
 export function evictionNote({ allowed }: BudgetRecord, refused: readonly string[]): Note {
@@ -16,11 +19,11 @@ export function evictionNote({ allowed }: BudgetRecord, refused: readonly string
   return { text, brief: t('subject.refuses.brief', { count: refused.length }), tone: 'bad', icon: 'cross' };
 }
 
-/** Of a Pod that the scheduler has found no node for. */
-export function pendingNote({ cpu_milli, memory_bytes }: PodRecord): Note {
+/** Of a Pod that the scheduler has found no node for. Its requests are named only if some node has too little for them. */
+export function pendingNote({ cpu_milli, memory_bytes, message }: PodRecord): Note {
   const amounts = [
-    cpu_milli > 0 && `${cpu_milli / 1000} CPU`,
-    memory_bytes > 0 && amountOf(Math.round(memory_bytes / 2 ** 20), 'memory'),
+    message.includes('Insufficient cpu') && `${cpu_milli / 1000} CPU`,
+    message.includes('Insufficient memory') && amountOf(Math.round(memory_bytes / 2 ** 20), 'memory'),
   ].filter(Boolean);
   const brief = t('subject.pending.brief');
   const text = amounts.length > 0 ? t('subject.pending', { amounts: amounts.join(', ') }) : brief;

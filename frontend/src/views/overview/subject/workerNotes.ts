@@ -13,11 +13,11 @@ export function workerNotes(worker: string, focus: Focus, tables: Tables): Note[
     const isUsed = pods.some((pod) => pod.node === worker && appsOf('claim', [pod], tables).includes(claim));
     const { name } = claim;
     if (volume?.attached.includes(worker))
-      return [{ text: t('subject.here', { name }), brief: name, tone: 'orange', icon: 'disk' }];
+      return [{ text: t('subject.here', { name }), brief: name, tone: isUsed ? 'plain' : 'wait', icon: 'disk' }];
     if (!volume || !isUsed) return [];
     return volume.attached.length + volume.attaching.length > 0
       ? [{ text: t('subject.awaited', { name }), brief: t('subject.awaited.brief'), tone: 'wait', icon: 'disk' }]
-      : [{ text: name, tone: 'orange', icon: 'disk' }];
+      : [{ text: name, tone: 'plain', icon: 'disk' }];
   });
   const refusals = refused.map((pod): Note => ({
     text: t('subject.stays', { pod: podTitle(pod) }),

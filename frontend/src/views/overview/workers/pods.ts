@@ -107,8 +107,9 @@ export function inShort(pod: PodRecord, isCutOff: boolean, faults: ReadonlyMap<s
   return { ...made, state: suffix && !pod.owner ? t('overview.released') : suffix || made.state };
 }
 
-/** A state such as CrashLoopBackOff, without the last words that do not fit. */
+/** A state such as CrashLoopBackOff, without the last words that do not fit. "ImagePull" alone would sound harmless. */
 export function briefState(state: string, room: number): string {
+  if (state === 'ImagePullBackOff') return firstFitting([state], room) ?? 'PullBackOff';
   const words = state.split(/(?<=[a-z])(?=[A-Z])(?!Off)/);
   const wordings = words.map((_, at) => words.slice(0, words.length - at).join(''));
   return firstFitting(wordings.slice(0, Math.max(1, words.length - 1)), room) ?? state;
