@@ -4,6 +4,7 @@ import base64
 import sys
 import tempfile
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
 
@@ -107,17 +108,18 @@ def story_frames(camera: Camera, server: LiveServer) -> Iterator[bytes]:
             camera.advance(1000 / FPS)
             yield camera.frame()
 
-    camera.tab.listeners["Network.webSocketFrameReceived"] = on_frame
     def film_story(path: str, request: dict[str, str]) -> Iterator[bytes]:
         before = camera.run(ENDED_STORY)
-        assert server.post(path, request)[0] == 200
+        answer = ThreadPoolExecutor().submit(server.post, path, request)  # it comes only once the clock moves
         for _ in range(LONGEST_S):
             yield from film(1)
             if camera.run(ENDED_STORY) not in ("", before):
+                assert answer.result()[0] == 200
                 yield from film(ENDING_S)
                 return
         raise SystemExit(f"The story of {request} did not end within {LONGEST_S} seconds of film.")
 
+    camera.tab.listeners["Network.webSocketFrameReceived"] = on_frame
     server.move_clock(held=True)
     camera.open(f"{server.address}/?lang=en&theme=dark")
     list(film(1))

@@ -108,7 +108,7 @@ def test_a_phone_leads_to_the_picture_where_only_failing_requests_are_drawn(stag
     type_line(stage, "kubectl set selector service shop app=shpo")
     watch.click()
     stage.expect(lambda: "refused:" in stage.shown("task-picture"))
-    assert page.locator("[data-testid=task-picture] [data-arrow]").count() == 1
+    stage.expect(lambda: page.locator("[data-testid=task-picture] [data-arrow]").count() == 1)
 
 
 @pytest.mark.long

@@ -176,7 +176,7 @@ def test_requests_reach_a_dead_pod_until_it_is_not_ready_and_a_selection_shows_i
     stage.advance_until("the controller waits", lambda: "heartbeats" in stage.shown("decision"))
     stage.expect(lambda: "67% OK" in stage.shown("success"))
     stage.expect(lambda: "faint" in pod_of(stage, "cart").get_attribute("class"))
-    assert "faint" not in dead.get_attribute("class")
+    stage.expect(lambda: "faint" not in dead.get_attribute("class"))
     stage.advance_until("it gets no requests", lambda: (ends.count(), failing.count()) == (2, 0), 5)
     stage.expect(lambda: "100% OK" in stage.shown("success"))
 

@@ -1,6 +1,7 @@
 <!-- The map: the lecture's diagram with one box for each role, the workers with their Pods, and the Services. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { teaching } from '../../actions/teaching.svelte';
   import '../../pictures/figure/figure.css';
   import { Fit, provideFit } from '../../pictures/figure/fit.svelte';
   import { glide, remember } from '../../pictures/figure/moving';
@@ -40,7 +41,7 @@
   });
 
   $effect(() => {
-    if (!map.isLesson && !map.parts && (isIdle || store.story || route.choice))
+    if (!map.isLesson && !teaching.playing && !map.parts && (isIdle || store.story || route.choice))
       void import('./subject/parts').then((parts) => (map.parts = parts));
   });
 

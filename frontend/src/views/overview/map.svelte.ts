@@ -161,7 +161,8 @@ export class ClusterMap {
         Math.max(ALL_DETAILS.card, Math.min(Math.max(...waiting), this.layout.queue.w / waiting.length - 0.2)),
         fewest,
       ),
-      formsOf(pods, card, fewest, cardLines).map((form) => ({ ...form, bottom: pods.h })),
+      // Requests come from below. A lesson has none, and its tools appear there.
+      formsOf(pods, card, fewest, cardLines).map((form) => (this.isLesson ? form : { ...form, bottom: pods.h })),
     ];
   });
   private readonly seats = $derived(
