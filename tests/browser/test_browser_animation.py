@@ -54,9 +54,9 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
         assert all(len(each["places"]) <= 3 for each in played), "only a change of size moves the Pod"
     else:
         assert sum(len(each["places"]) > 2 for each in played) >= 4
-    stage.expect(lambda: stage.part("followed").count() == 0 and "Pod web" in stage.shown("subject"))
+    stage.expect(lambda: stage.part("followed").count() == 0 and stage.page.locator(".telling").count() == 1)
     stage.expect(lambda: "random pick" not in stage.shown("overview"), "the scores are gone with their step")
-    stage.wait("its traces fade", lambda: stage.part("subject").count() == 0)
+    stage.wait("its traces fade", lambda: stage.page.locator(".telling").count() == 0)
     stage.expect(lambda: stage.page.locator("[data-arrow]").count() == 0)
     stage.time.release()
     stage.expect(lambda: stage.violations() == [])

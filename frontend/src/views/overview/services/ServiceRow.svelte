@@ -35,7 +35,7 @@
       {@const name = localize(box.title)}
       {@const isSubject = !!service && service === map.focus?.service}
       {@const faint = !!map.focus && !isSubject && (box.tone === 'ok' || box.tone === 'plain')}
-      {@const hasSign = isLow && box.tone !== 'ok'}
+      {@const hasSign = isLow && (plan.isUpright || box.tone !== 'ok')}
       {@const room = rect.w - (hasSign ? 3.3 : 2.2)}
       {@const titles = [...(service && !isLow ? [t('service.title', { name })] : []), name, ...shorter]}
       {#if isCalled && !isLow}<CallLine {service} from={row()[at - 1]!.rect} to={rect} />{/if}
