@@ -26,8 +26,13 @@ FPS, LONGEST_S, ENDING_S = 10, 90, 5
 CART_HOST = "[...document.querySelectorAll('[data-host]')].find((host) => host.innerText.includes('cart')).dataset.host"
 ETCD_LEADER = "document.querySelector('[data-thing=etcd]').dataset.component"
 ENDED_STORY = "document.querySelector('[data-ending=true]')?.dataset.story ?? ''"
-PRESENT = "dispatchEvent(new KeyboardEvent('keydown', {key: 'p'}))"
-POD = "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: 'nginx:1.27'}]}}"
+PRESENT = "document.querySelector('[data-testid=present]').click()"
+POD = """
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec: {containers: [{name: web, image: 'nginx:1.27', resources: {requests: {cpu: 500m, memory: 512Mi}}}]}
+"""
 
 
 def save(page: Page, name: str) -> None:

@@ -1,4 +1,4 @@
-"""The Applications show a few applications in full, more as columns, and those that do not fit as cards."""
+"""The Applications show applications as columns, and those that do not fit as cards that open."""
 
 import pytest
 from browser_stage import Stage
@@ -68,9 +68,12 @@ def test_applications_are_drawn_in_full_or_as_cards_that_open(stage: Stage) -> N
     stage.wait("it says what to do", lambda: "Run a Deployment" in picture.inner_text())
 
     stage.apply(f"{DEPLOYMENT.replace('NAME', 'web')}---{GUARDED}")
+    stage.wait("one application has a column", lambda: "ReplicaSet" in picture.inner_text())
+    stage.part("open-object:object/services/default/web").click()
     stage.wait("the Service leads to both Pods", lambda: arrows.count() == 2)
     stage.expect(lambda: "allows no incoming traffic" in picture.inner_text())
 
+    stage.part("applications-all").click()
     stage.page.set_viewport_size({"width": 800, "height": 900})
     stage.apply("---".join(DEPLOYMENT.replace("NAME", name) for name in ("cart", "mail", "shop")))
     stage.wait("four cards", lambda: picture.inner_text().count("2 of 2 ready") == 4)

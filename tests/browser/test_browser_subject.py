@@ -165,6 +165,20 @@ def test_a_presented_story_has_large_whole_text_and_nothing_covers_it(stage, kin
     assert wrong == []
 
 
+def test_a_menu_gives_way_to_its_story_and_a_request_leaves_the_subject_free(stage):
+    open_shop(stage)
+    pod_of(stage, "api").locator("button").click()
+    stage.expect(lambda: "Memory used" in stage.shown("subject"))
+    act(stage, "scale-up", "object/deployments/shop/api")
+    stage.advance_until("the card counts the Pods", lambda: "of 3 ready" in stage.shown("subject"), 0.5)
+    stage.page.keyboard.press("Escape")
+    finish(stage)
+    stage.part("open-object:object/services/shop/frontend").click()
+    stage.page.get_by_role("menuitem", name="Send a request").click()
+    stage.advance_until("the request has its path", stage.part("request-path").count, 2)
+    stage.expect(lambda: stage.page.evaluate(COVERED) == [])
+
+
 def test_requests_reach_a_dead_pod_until_it_is_not_ready_and_a_selection_shows_its_use(stage):
     open_shop(stage)
     ends = stage.part("request-end")

@@ -58,9 +58,14 @@ def test_each_step_of_a_rollout_names_who_acts_and_what_the_controller_decides(c
     cluster.finish()
     steps = cluster.stories()[-1].steps
     controller = ("kube-controller-manager",)
-    assert [step.actors for step in steps] == [("kubectl", "etcd"), controller, ("kubelet",), controller, ()]
+    actors = [("kubectl", "etcd"), controller, ("kubelet", *controller), controller, ()]
+    assert [step.actors for step in steps] == actors
     assert decisions(cluster)[0] == ["Deployment controller", "3 new", "0 new, 3 old", "adds 1 new"]
-    assert decisions(cluster)[1][2:] == ["3 new, 1 old", "removes 1 old"]
+    assert decisions(cluster)[1][1:] == ["ready for 15 s", "just ready", "waits"]
+    assert decisions(cluster)[2][2:] == ["3 new, 1 old", "removes 1 old"]
+    senders = {english(hop.label): english(hop.controller) for hop in cluster.records("hop")}
+    assert senders["create ReplicaSet"] == senders["watch: Deployment"] == "Deployment controller"
+    assert (senders["create Pod"], senders["bind Pod"]) == ("ReplicaSet controller", "")
 
 
 def test_scaling_counts_the_pods_and_a_decision_ends_with_its_controller(cluster):
@@ -102,9 +107,27 @@ def test_an_autoscaler_has_its_range_and_its_pods_their_cpu(cluster):
     assert cpu.used > 0 and (cpu.request, cpu.limit) == (400, 0)
 
 
+def test_an_autoscaler_shows_the_metric_that_asks_for_most_pods(cluster):
+    cluster.click("autoscale", "deployments/frontend", 5)
+    metrics = [
+        {"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 90}}},
+        {"type": "Resource", "resource": {"name": "memory", "target": {"type": "AverageValue", "averageValue": "1Mi"}}},
+    ]
+    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "api"}
+    cluster.simulation.actions.apply([{
+        "apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler",
+        "metadata": {"name": "api", "namespace": "shop"},
+        "spec": {"scaleTargetRef": target, "maxReplicas": 3, "metrics": metrics},
+    }])
+    cluster.wait(70)
+    autoscaler = record(cluster, "autoscaler/shop/api")
+    assert (autoscaler.metric, autoscaler.target, autoscaler.value[-2:]) == ("memory", "1Mi", "Mi")
+
+
 def test_a_budget_names_the_pod_that_it_holds_until_the_node_is_uncordoned(cluster):
     cart = cluster.pod("cart")
     cluster.click("budget", "deployments/cart", 2)
+    assert cluster.stories()[-1].steps[-1].topic == "budget"
     budget = record(cluster, "budget/shop/cart")
     assert (budget.needed, budget.healthy, budget.allowed, budget.pods, budget.refused) == (1, 1, 0, (uid(cart),), ())
     cluster.click("drain", f"host:{cart['spec']['nodeName']}", 3)

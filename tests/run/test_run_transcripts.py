@@ -376,9 +376,11 @@ def test_an_autoscaler_follows_the_load():
     cluster.assert_told("""
         More load | The number of visitors Pods, which send the requests, goes from 2 to 10.
         Measuring | Every 15 s, the autoscaler compares what the Pods of frontend use with its target.
-        Scale up | The Pods use N % of their requested CPU; the target is 50 %. So the autoscaler goes from 3 to 6 Pods.
-        Again | The Pods use N % of their requested CPU; the target is 50 %. So the autoscaler goes from 6 to 7 Pods.
-        Settled | The Pods use N % of their requested CPU; the target is 50 %. frontend stays at 7 Pods, the
+        Scale up | The last reading is N % of the requested CPU; the target is 50 %. So the autoscaler goes from 3 to
+            6 Pods.
+        Again | The last reading is N % of the requested CPU; the target is 50 %. So the autoscaler goes from 6 to
+            7 Pods.
+        Settled | The last reading is N % of the requested CPU; the target is 50 %. frontend stays at 7 Pods, the
             autoscaler's maxReplicas.
         done
     """)

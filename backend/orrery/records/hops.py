@@ -19,6 +19,7 @@ class HopRecord(Model):
     failed: bool
     last_ns: int
     event: int                  # the first of these messages
+    controller: DisplayText = ""  # within a controller manager, the one that has sent or acted on the latest
 
 
 class WatchesRecord(Model):

@@ -37,7 +37,7 @@ class UsageRecord(Model):
 
 
 class AutoscalerRecord(Model):
-    """A HorizontalPodAutoscaler with its first metric."""
+    """A HorizontalPodAutoscaler with the metric that asks for most Pods, or else with its first."""
     type: Literal["autoscaler"] = "autoscaler"
     id: str                     # "autoscaler/shop/web"
     address: str

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 ffea0bcb571bb6256c540ba5cbe71c46a12e607cb00d94978fc5556d5e519495
+// schema sha256 a39ed8bdfa3f74fa7ac82dd9dee2e4de0acfb6bb9b031682d9384931b5be689e
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -386,7 +386,7 @@ export interface AttemptReportRequest {
   takes: boolean;
 }
 /**
- * A HorizontalPodAutoscaler with its first metric.
+ * A HorizontalPodAutoscaler with the metric that asks for most Pods, or else with its first.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "AutoscalerRecord".
@@ -1324,6 +1324,7 @@ export interface FlowRecord {
  * via the `definition` "HopRecord".
  */
 export interface HopRecord {
+  controller: Words | string;
   count: number;
   event: number;
   failed: boolean;

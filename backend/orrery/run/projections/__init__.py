@@ -36,6 +36,7 @@ from orrery.run.diagnosis.stalls.pending_work import PendingWork
 from orrery.run.diagnosis.stalls.stuck import StuckObjects
 from orrery.run.diagnosis.stalls.waits import RunningWaits
 from orrery.run.facts.causal.recorder import FactRecorder
+from orrery.run.facts.causal.writes import controller_behind
 from orrery.run.facts.etcd.activity import EtcdActivity
 from orrery.run.facts.etcd.consensus import Consensus
 from orrery.run.facts.etcd.election_timers import ElectionTimers
@@ -136,7 +137,7 @@ class Projections:
         self.availability.on_look = self.outages.update
         self.consequences = self._add(Consequences, store, cluster, self.objects, self.availability, self.outages)
         self.flows = self._add(Flows, store)
-        self.hops = self._add(Hops, store, kernel)
+        self.hops = self._add(Hops, store, kernel, lambda request: controller_behind(self.causal.log, request))
         self.moments = self._add(Moments, store, kernel, self.objects, self.flows, self.hops, self.availability).log
         self.outlines = self._add(Outlines, self.hops, self.moments)
         self._add(StandingWatches, store)

@@ -30,6 +30,8 @@ _CONTROLLERS = {
     "garbage-collector": localized("Garbage collector", "가비지 컬렉터"),
     "pod-garbage-collector": localized("Pod garbage collector", "Pod 가비지 컬렉터"),
     "persistentvolume-binder": localized("Volume binder", "볼륨 바인더"),
+    "attachdetach": localized("Attach/detach controller", "볼륨 연결 컨트롤러"),
+    "disruption": localized("Disruption controller", "Disruption 컨트롤러"),
     "csi-provisioner": localized("CSI provisioner", "CSI 프로비저너"),
 }
 

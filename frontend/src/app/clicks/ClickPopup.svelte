@@ -30,16 +30,11 @@
   let isTouched = $state(false);
   let isSlow = $state(false);
   const storyBefore = store.story?.whole.id;
-  /** Once its story is on the map, it shrinks to one line above the control plane, until somebody clicks it. */
-  const isDocked = $derived(
-    route.view === 'overview' &&
-      store.tellsStories &&
-      store.story?.whole.id !== storyBefore &&
-      !isAsking &&
-      !isReport &&
-      !isTouched &&
-      click.state !== 'failed',
-  );
+  const isTold = $derived(store.tellsStories && store.story?.whole.id !== storyBefore && click.state !== 'failed');
+  /** On the map, output lies over the control plane, which leaves the Pods, the Services and the narration free. */
+  const isInCorner = $derived(route.view === 'overview' && !isAsking && (isReport || isTold));
+  /** Once its story is on the map, it shrinks to one line, until somebody clicks it. */
+  const isDocked = $derived(isInCorner && !isReport && !isTouched);
   const close = () => clicks.shown === click && (clicks.shown = null);
 
   function after(ms: number, act: () => unknown): () => void {
@@ -72,6 +67,7 @@
 <div
   class="popup at-click gap-6"
   class:wide={isWide}
+  class:corner={isInCorner}
   class:docked={isDocked}
   role="dialog"
   aria-label={label}
@@ -79,7 +75,7 @@
   data-state={click.state}
   bind:this={popup}
   {@attach returningFocus}
-  {@attach isDocked ? dockedAt('main [data-testid=figure]') : placedAt(click.at)}
+  {@attach isInCorner ? dockedAt('main [data-testid=figure]') : placedAt(click.at)}
 >
   <div class="head aligned gap-8">
     <Icon name={SIGNS[click.state][0]} size={1.1} tone={SIGNS[click.state][1]} />
@@ -133,6 +129,14 @@
     max-height: 13em;
   }
 
+  .popup.corner {
+    width: min(44rem, var(--room));
+  }
+
+  .corner pre {
+    max-height: 3.9em;
+  }
+
   .popup.docked {
     display: flex;
     align-items: center;
@@ -179,5 +183,9 @@
   .wide pre {
     max-height: 65dvh;
     white-space: pre;
+  }
+
+  .wide.corner pre {
+    max-height: 36dvh;
   }
 </style>

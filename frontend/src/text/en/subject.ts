@@ -13,6 +13,7 @@ export const subject = {
   'subject.pending': 'no node yet; requests {amounts}',
   'subject.pending.brief': 'no node yet',
   'subject.autoscaler': 'Autoscaler',
+  'subject.autoscaler.saw': 'Autoscaler saw',
   'subject.target': '{metric} {value}, target {target}',
   'subject.range': '{count} now, range {least}–{most}',
   'subject.cpu': 'CPU used',
@@ -49,5 +50,7 @@ export const subject = {
   'labels.bars': 'What the Pods have requested, not what they use',
   'labels.power': 'Switches the machine off or on',
   'labels.service': 'A Service and its working Pods. Arrows show who calls it',
+  'labels.requests': 'Requests go to Pods. The chart shows how many succeed',
+  'labels.workload': 'A square for each Pod. A\u00a0dashed one is not ready yet',
   'labels.add': 'Adds a worker',
 } as const;

@@ -13,6 +13,7 @@ export const subject = {
   'subject.pending': '노드 미배정, 요청량 {amounts}',
   'subject.pending.brief': '노드 미배정',
   'subject.autoscaler': '오토스케일러',
+  'subject.autoscaler.saw': '오토스케일러 측정',
   'subject.target': '{metric} {value}, 목표 {target}',
   'subject.range': '현재 {count}개, 범위 {least}~{most}',
   'subject.cpu': 'CPU 사용량',
@@ -49,5 +50,7 @@ export const subject = {
   'labels.bars': 'Pod가 요청한 양. 실제 사용량이 아님',
   'labels.power': '머신의 전원을 끄거나 켬',
   'labels.service': 'Service와 응답하는 Pod 수. 화살표는 호출 방향',
+  'labels.requests': '분홍 선은 Pod로 가는 요청, 그래프는 성공 비율',
+  'labels.workload': '네모 하나가 Pod 하나. 점선은 아직 준비되지 않은 Pod',
   'labels.add': '워커 추가',
 } as const;

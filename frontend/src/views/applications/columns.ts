@@ -6,6 +6,7 @@ import { toneOf, troubleText } from '../../pictures/services/services';
 import { shortPodName } from '../../pictures/stage/pods';
 import { localize, t } from '../../text/index.svelte';
 import type { AppRecord, AutoscalerRecord, AvailabilityRecord, Box, BudgetRecord, PodRecord } from '../../wire';
+import { isWell } from '../overview/subject/rows';
 import { type Application, concerns, type Group, podsOf, type Selection } from './applications';
 import { idOf, policyBorder, standingOf } from './boxes';
 import { type ApplicationMap, isBehind } from './map';
@@ -73,7 +74,9 @@ export function columnsOf({ places }: ApplicationMap, selection: Selection, arou
     };
     const { top, name, key, groups } = application;
     const workload = {
-      head: top ? ownerItem(top) : { id: key, address: '', kind: '', name, tone: 'plain' as const, states: [] },
+      head: top
+        ? ownerItem(top, podsOf(application))
+        : { id: key, address: '', kind: '', name, tone: 'plain' as const, states: [] },
       replicas: top?.kind === 'Job' ? 1 : (top?.desired ?? 1),
       rolls: top?.kind === 'Deployment' || groups.some(({ owner }) => owner?.id !== top?.id),
       attachments: attachmentsOf(application, selection.others, around),
@@ -98,10 +101,18 @@ function recordItem(record: AppRecord): Item {
   return { id: idOf(record), address: record.address, kind: record.kind, name: record.name, tone, states: [state] };
 }
 
-function ownerItem(owner: AppRecord): Item {
+function ownerItem(owner: AppRecord, pods: readonly PodRecord[]): Item {
   const item = recordItem(owner);
   if (owner.desired === null) return { ...item, states: [item.states[0] || owner.detail] };
   const { actual, desired } = owner;
+  const listed = pods.filter(({ ready, terminating }) => ready && !terminating);
+  const ready = listed.filter(isWell).length;
+  if (ready < listed.length)
+    return {
+      ...item,
+      tone: 'bad',
+      states: [t('subject.listed', { listed: listed.length, ready }), `${ready}/${desired}`],
+    };
   return { ...item, states: [...item.states, actual > desired ? `${actual} → ${desired}` : `${actual}/${desired}`] };
 }
 
@@ -176,7 +187,7 @@ function setOf(
   const isRetired = pods.length === 0 && !owner?.desired;
   const items = pods.map((pod) => ({ ...podItem(pod), answers: answersOf(pod) }));
   if (!owner || owner.id === application.top?.id) return { id: application.key, head: null, isRetired, pods: items };
-  const item = ownerItem(owner);
+  const item = ownerItem(owner, pods);
   const head = { ...item, name: setName(owner, application), states: item.states.slice(-1) };
   return { id: owner.id, head, isRetired, pods: items };
 }

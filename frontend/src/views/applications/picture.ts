@@ -95,12 +95,13 @@ export function pictureOf({ records, pods, traffic, needs = [], services = new M
   const removed = deployed.others.filter((other) => other.gone_ns !== null && other.gone_ns >= sinceNs && !subjects.others.includes(other) && subjects.applications.some((each) => each.namespace === other.namespace));
   const marked = { ...subjects, others: [...subjects.others, ...removed] };
   const all = isEmpty(marked) ? selectionIn(deployed, (name) => (namespace === OWN ? !ADDON_NAMESPACES.test(name) : namespace === EVERY || name === namespace)) : marked;
-  if (fits(all, isScene || (changedNs !== undefined && !isStep) ? MOST_MARKED : MOST_LIVE)) return { graph: changedNs === undefined ? detail(all) : withNewPods(detail(all), all, changedNs), shows: isEmpty(all) ? 'nothing' : 'few', namespaces, rollsOut: hasRollout(all) };
+  const isFew = fits(all, isScene || (changedNs !== undefined && !isStep) ? MOST_MARKED : MOST_LIVE);
   const one = selectionOf(deployed, isScene ? [] : [opened]);
   // Columns already show a workload and its Pods, but not the requests of a Service, an Ingress or a policy.
   const mayHaveColumns = all.applications.length > 0 && all.applications.length <= mostColumns && !deployed.others.some(({ address, role }) => address === opened && role !== 'claim');
   const map = !isScene && (isEmpty(one) || mayHaveColumns) ? mapOf(deployed, all, { needs, services, traffic: ways, colours }) : null;
   if (map && mayHaveColumns && map.places.length <= mostColumns) return { graph: NO_GRAPH, shows: 'columns', map, columns: columnsOf(map, all, { services, autoscalers, budgets }), namespaces };
+  if (isFew && (isEmpty(one) || mostColumns === 0)) return { graph: changedNs === undefined ? detail(all) : withNewPods(detail(all), all, changedNs), shows: isEmpty(all) ? 'nothing' : 'few', namespaces, rollsOut: hasRollout(all) };
   if (!isEmpty(one) && one.applications.length <= MOST_MARKED) return { graph: detail(one), shows: 'opened', namespaces };
   if (map && map.roads.length > 0 && isEmpty(one)) return { graph: NO_GRAPH, shows: 'map', map, namespaces };
   return { graph: cardsGraph(deployed, isEmpty(one) ? all : one, ways, cardsInRow), shows: isEmpty(one) ? 'cards' : 'opened', namespaces };

@@ -9,6 +9,7 @@
   import { localize } from '../../text/index.svelte';
   import type { Exchange } from './arrows';
   import { type Course, courseOf, inPixels } from './layout/courses';
+  import { CONTROLLERS } from './layout/plane';
   import { firstFitting } from './layout/rects';
   import { useMap } from './map.svelte';
 
@@ -29,7 +30,9 @@
       })),
   );
 
-  function labelOf({ labels }: Exchange, { room, isTall }: Course): string {
+  function labelOf({ labels }: Exchange, course: Course): string {
+    const isAlone = exchanges.every(({ arrow }) => [arrow.source, arrow.target].includes(CONTROLLERS));
+    const isTall = course.isTall || (isAlone && course.side === 1);
     const last = labels.at(-1) ?? '';
     const wordings = [
       labels.join(', '),
@@ -43,7 +46,7 @@
     return (
       firstFitting(
         wordings.filter((each) => isTall || !each.includes('\n')),
-        room,
+        course.room,
       ) ?? ''
     );
   }

@@ -96,3 +96,16 @@ it('labels a refused arrow with the refusal, although other requests have succee
   expect(drawn('wait')).toEqual([['429 Too Many Requests', true]]);
   expect(drawn('plain')).toEqual([['201 Created', false]]);
 });
+
+it('draws only the messages of the controller whose name is in the box', () => {
+  const hops = [
+    { ...hop('kube-controller-manager', 'kube-apiserver', 'create ReplicaSet', 21), controller: 'Deployment' },
+    { ...hop('kube-controller-manager', 'kube-apiserver', 'create Pod', 22), controller: 'ReplicaSet' },
+  ].map((each) => ({ ...each, flow: 7 }));
+  const whole = story(7, [10, 20]);
+  const shown = { whole, index: 1, step: whole.steps[1]!, isEnding: false, explains: [] };
+  const labels = (controller?: string) =>
+    hopsOfStep(hops, shown, ['kube-controller-manager'], controller).map(({ label }) => label);
+  expect([labels('Deployment'), labels('ReplicaSet')]).toEqual([['create ReplicaSet'], ['create Pod']]);
+  expect(labels()).toHaveLength(2);
+});

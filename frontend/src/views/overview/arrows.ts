@@ -5,7 +5,7 @@ import { groupBy } from '../../model/groupBy';
 import { PROTOCOLS } from '../../parts/protocols';
 import type { ShownStory } from '../../state/shownStory';
 import { localize } from '../../text/index.svelte';
-import type { Arrow, HopRecord } from '../../wire';
+import type { Arrow, HopRecord, Reconciliation } from '../../wire';
 import { API, CONTROLLERS } from './layout/plane';
 
 export interface Exchange {
@@ -69,15 +69,25 @@ function withoutEndpoints(hops: readonly HopRecord[]): readonly HopRecord[] {
  * The messages of a step: those of its actors since the step before it, and at most a little older than itself. A step
  * that is blocked keeps older attempts. An earlier step may have sent the same kind, so they have no counts. Of a
  * controller's messages about Pods, only the latest belongs to its current decision. A step about trouble shows the
- * messages that have failed in place of others on the same way.
+ * messages that have failed in place of others on the same way. While the controller manager's box has the name of
+ * one `controller`, the others have no arrows.
  */
-export function hopsOfStep(hops: readonly HopRecord[], story: ShownStory, actors: readonly string[]): HopRecord[] {
-  const { whole, step, index } = story;
+export function hopsOfStep(
+  hops: readonly HopRecord[],
+  { whole, step, index }: ShownStory,
+  actors: readonly string[],
+  controller?: Reconciliation['controller'],
+): HopRecord[] {
+  const isOfOther = (hop: HopRecord) =>
+    !!controller &&
+    [hop.source, hop.target].includes(CONTROLLERS) &&
+    localize(hop.controller ?? '') !== localize(controller);
   const afterNs =
     index === 0 || step.tone === 'bad' ? 0 : Math.max(whole.steps[index - 1]!.time_ns, step.from_ns - LEADS_NS);
   const own = hops
     .filter(({ flow, last_ns }) => whole.flows.includes(flow) && last_ns >= afterNs)
-    .filter(({ source, target }) => actors.includes(source) || actors.includes(target));
+    .filter(({ source, target }) => actors.includes(source) || actors.includes(target))
+    .filter((hop) => !isOfOther(hop));
   const decided = own.filter(({ source, label }) => source === CONTROLLERS && localize(label).includes('Pod'));
   const refused = step.tone === 'bad' || step.tone === 'wait' ? own.filter(({ failed }) => failed).map(wayOf) : [];
   return own

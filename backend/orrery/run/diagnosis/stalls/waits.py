@@ -65,12 +65,12 @@ class RunningWaits:
         return pod is not None and pod_is_active(pod.document)
 
     def _of_nodes(self) -> Iterator[WaitRecord]:
-        for name, awaited in self._awaited_heartbeats():
+        for name, awaited in self.awaited_heartbeats():
             yield _wait(f"host:{name}", "not-ready", awaited, settings.node_grace(awaited.grace_s * SECOND))
         for orphans in self._holding(OrphansAwaited):
             yield _wait(f"host:{orphans.about.name}", "collection", orphans.reason, PodGarbageCollector.name)
 
-    def _awaited_heartbeats(self) -> Iterator[tuple[str, HeartbeatAwaited]]:
+    def awaited_heartbeats(self) -> Iterator[tuple[str, HeartbeatAwaited]]:
         """The controller reports a heartbeat only once it is late, so it is asked about nodes that cannot send one."""
         now_ns = self._cluster.kernel.now_ns
         manager = self._cluster.parts.get(self._silences.leader(CONTROLLERS, now_ns).source)

@@ -84,6 +84,16 @@ def write_of(log: FactLog, event: EtcdApplied) -> ObjectWrite:
     return write
 
 
+def controller_behind(log: FactLog, request: int) -> str:
+    """Returns the name of the controller that has sent a request; "" if none has reported it as its action."""
+    for number, role in log.causes.chain(request):
+        if role == WATCH_EVENT:
+            break
+        if role == RECONCILED and isinstance(report := log.causes.event(number), Reconciled):
+            return controller_name(report.controller)
+    return ""
+
+
 def address_of(stored: Stored) -> str:
     return f"object:{stored.id}"
 

@@ -4,7 +4,7 @@ These are: what people ask and are answered, writes of components, what is store
 a component work, and the kubelet's orders to its runtime. The load balancer, Raft, Events and Leases are left out.
 """
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
@@ -48,13 +48,15 @@ class Hop:
     is_read: bool = False
     is_lost: bool = False  # its link is cut, or its host is off
     is_answered: bool = False  # of a request: the load balancer has its answer
+    request: int = 0  # of a controller manager: its latest request, or the one that a watch event has led to
 
 
 class Hops:
     """The last HOPS_KEPT hops. `added`: by the latest message."""
 
-    def __init__(self, store: RecordStore, kernel: Kernel) -> None:
+    def __init__(self, store: RecordStore, kernel: Kernel, controller_behind: Callable[[int], str]) -> None:
         self._store = store
+        self._controller_behind = controller_behind
         self._kernel = kernel
         self.added: list[Hop] = []
         self._hops: dict[_Key, Hop] = {}
@@ -123,10 +125,12 @@ class Hops:
         if role == CLIENT and not is_read:  # kubectl looks before it writes
             for key in [key for key, hop in self._hops.items() if key.flow == event.flow and hop.is_read]:
                 self._remove(key)
+        request = event.id if role in MANAGERS else 0
         if news := self._news.get((event.flow, role)):
             self._news[event.flow, role] = None
-            self._add(replace(news, last_ns=event.time_ns))
-        hop = replace(_hop(event, role, API, _request_label(method, plural, subresource)), is_read=is_read)
+            self._add(replace(news, last_ns=event.time_ns, request=request))
+        label = _request_label(method, plural, subresource)
+        hop = replace(_hop(event, role, API, label), is_read=is_read, request=request)
         self._await(event, self._add(self._on_its_way(hop, event)))
 
     def _on_its_way(self, hop: Hop, event: MessageSent) -> Hop:
@@ -199,6 +203,7 @@ class Hops:
         self._store.touch(hop.last_ns, record_id, lambda: HopRecord(
             id=record_id, flow=key.flow, source=key.source, target=key.target, protocol=hop.protocol,
             label=localize(key.label), count=hop.count, failed=hop.failed, last_ns=hop.last_ns, event=hop.event,
+            controller=localize(self._controller_behind(hop.request) if hop.request else ""),
         ))
 
     def _remove(self, key: _Key) -> None:

@@ -45,7 +45,7 @@ def _requests(decision: SchedulingDecision) -> DecisionPart:
     cpu_milli, memory = milli(asked.pop("cpu", "0")), asked.pop("memory", "0")
     amounts = [f"{cpu_milli / 1000:g} CPU"] * bool(cpu_milli) + [memory] * bool(units(memory))
     amounts += [f"{amount} {resource.rpartition('/')[2]}" for resource, amount in asked.items()]
-    rules = [_DOMAIN.sub("", text) for field, text in decision.constraints if field != "toleration"]
+    rules = [_DOMAIN.sub("", text) for field, text in decision.constraints if field not in ("toleration", "preferred")]
     needs = cut(", ".join((*amounts[: 2 - bool(rules)], *rules)), 20)
     label = localized("needs {needs}", "요청: {needs}", needs=needs) if needs else _NO_REQUESTS
     return DecisionPart("asks", {"cpu_milli": cpu_milli, "memory_bytes": units(memory), "label": label})

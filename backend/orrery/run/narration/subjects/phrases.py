@@ -13,11 +13,10 @@ from orrery.run.words.names import NODE_CONTROLLER, TAINT_EVICTION, controller_n
 
 # The reasons that have phrases. If an object has several, the last one is shown.
 PHRASED: tuple[type[Reason], ...] = (
-    workloads.PodsAwaited, workloads.ReplicasAwaited, workloads.RolloutHeld, workloads.OldPodsAwaited,
-    workloads.RolloutPaused, workloads.CreationRefused, workloads.PodEndAwaited, workloads.PodInTurn,
-    workloads.BudgetCounted, storage.VolumeHeld, nodes.TaintTolerated, nodes.EvictionAwaited, nodes.EvictionsStopped,
-    autoscaling.MetricsFollowed, autoscaling.ReplicasLimited, autoscaling.ScalingSlowed,
-    autoscaling.ReplicasStabilized, autoscaling.MetricsMissing,
+    workloads.RolloutHeld, workloads.OldPodsAwaited, workloads.RolloutPaused, workloads.CreationRefused,
+    workloads.PodEndAwaited, workloads.PodInTurn, workloads.BudgetCounted, storage.VolumeHeld, nodes.TaintTolerated,
+    nodes.EvictionAwaited, nodes.EvictionsStopped, autoscaling.MetricsFollowed, autoscaling.ReplicasLimited,
+    autoscaling.ScalingSlowed, autoscaling.ReplicasStabilized, autoscaling.MetricsMissing,
 )
 LONGEST_NAME = 12
 AUTOSCALER = controller_name("horizontal-pod-autoscaler")
@@ -28,8 +27,6 @@ HEARTBEATS = localized("heartbeats", "하트비트")
 _NO_HEARTBEAT = localized("silence", "오지 않음")
 _OLD_POD_GONE = localized("old Pod gone", "이전 Pod 종료")
 _NEW_PODS = localized("new Pods", "새 Pod")
-_VOLUMES = localized("Attach/detach controller", "볼륨 연결 컨트롤러")
-_BUDGETS = localized("Disruption controller", "Disruption 컨트롤러")
 
 
 def decided(controller: str, wants: str, sees: str, does: str) -> Reconciliation:
@@ -58,6 +55,12 @@ def waits_for(seconds: int) -> str:
     return localized("waits {count} s", "{count}초 대기", count=seconds)
 
 
+def ready_too_briefly(seconds: int) -> Reconciliation:
+    """Returns the decision of a Deployment controller whose new Pod has not been ready for minReadySeconds."""
+    wants = localized("ready for {count} s", "{count}초간 Ready", count=seconds)
+    return decided(controller_name("deployment"), wants, localized("just ready", "방금 Ready"), WAITS)
+
+
 def scales_to(count: int) -> str:
     return localized("scales to {count}", "{count}개로 조정", count=count)
 
@@ -80,14 +83,8 @@ def _ready(count: int) -> str:
     return localized("{count} ready", "{count}개 준비", count=count)
 
 
-def _available(count: int) -> str:
-    return localized("{count} available", "가용 {count}개", count=count)
-
-
 def _of_workload(reason: Reason) -> tuple[str, str, str] | None:
     match reason:
-        case workloads.PodsAwaited(wanted, _, available) | workloads.ReplicasAwaited(_, wanted, available):
-            return _available(wanted), _available(available), WAITS
         case workloads.RolloutHeld(_, new, available, old):
             return (
                 localized("{count} new ready", "새 Pod {count}개", count=new), _ready(available),
@@ -151,8 +148,8 @@ def _of_budget_or_volume(reason: Reason) -> Reconciliation | None:
                 if allowed
                 else localized("lets none go", "축출 불허")
             )
-            return decided(_BUDGETS, _ready(needed), _ready(healthy), does)
+            return decided(controller_name("disruption"), _ready(needed), _ready(healthy), does)
         case storage.VolumeHeld(_, node):
             held = localized("on {node}", "{node}에 연결", node=cut(node, LONGEST_NAME))
-            return decided(_VOLUMES, localized("a free volume", "빈 볼륨"), held, WAITS)
+            return decided(controller_name("attachdetach"), localized("a free volume", "빈 볼륨"), held, WAITS)
     return None

@@ -1,9 +1,10 @@
-"""Autoscalers and disruption budgets, as they are stored."""
+"""Autoscalers and disruption budgets, as they are stored, with their latest readings and refusals."""
 
 from collections.abc import Callable
 
 from orrery.apiserver.subresources.reasons import EvictionRefused
 from orrery.client.events import WaitReported
+from orrery.controllers.autoscaling import reasons as autoscaling
 from orrery.etcd.events import EtcdApplied
 from orrery.machinery.budgets import selector_of
 from orrery.machinery.objects import Object, dig, labels_of, uid_of
@@ -18,6 +19,9 @@ from orrery.run.record_store import RecordStore
 
 MOST_COVERED = 100  # Pods of one budget
 _UNITS = {"averageUtilization": "%", "averageValue": "", "value": ""}
+_MEASURED = (
+    autoscaling.MetricsFollowed, autoscaling.ReplicasLimited, autoscaling.ScalingSlowed, autoscaling.ReplicasStabilized,
+)
 
 
 class WorkloadPolicies:
@@ -34,8 +38,7 @@ class WorkloadPolicies:
         either = after or before
         assert either is not None
         if either.resource is HORIZONTALPODAUTOSCALERS:
-            key = f"autoscaler/{either.namespace}/{either.name}"
-            self._store.touch(event.time_ns, key, lambda: _autoscaler(key, after) if after else None)
+            self._touch_autoscaler(either.namespace, either.name)
         elif either.resource is PODDISRUPTIONBUDGETS:
             self._touch_budget(either.namespace, either.name)
         elif either.resource is NODES:  # a refusal ends with the cordon
@@ -45,6 +48,19 @@ class WorkloadPolicies:
     def _reported(self, event: WaitReported) -> None:
         if isinstance(event.reason, EvictionRefused):
             self._touch_budgets(event.about.namespace, event.reason)
+        elif event.about.kind == HORIZONTALPODAUTOSCALERS.kind:
+            self._touch_autoscaler(event.about.namespace, event.about.name)
+
+    def _touch_autoscaler(self, namespace: str, name: str) -> None:
+        key = f"autoscaler/{namespace}/{name}"
+
+        def record() -> AutoscalerRecord | None:
+            if (stored := self._objects.get(HORIZONTALPODAUTOSCALERS, namespace, name)) is None:
+                return None
+            report = self._inquire().report(stored.document, *_MEASURED)
+            return _autoscaler(key, stored, getattr(report and report.reason, "reading", None))
+
+        self._store.touch(self._store.clock(), key, record)
 
     def _touch_budgets(self, namespace: str, refusal: EvictionRefused) -> None:
         for name in refusal.budgets:
@@ -71,23 +87,23 @@ class WorkloadPolicies:
         return [pod for pod in pods if matches(labels_of(pod))]
 
 
-def _autoscaler(key: str, stored: Stored) -> AutoscalerRecord:
+def _autoscaler(key: str, stored: Stored, reading: autoscaling.MetricReading | None) -> AutoscalerRecord:
     spec = stored.document.get("spec") or {}
-    wanted = _source(dig(spec, "metrics", 0))
-    current = _source(dig(stored.document, "status", "currentMetrics", 0)).get("current") or {}
-    field = next((each for each in _UNITS if each in (wanted.get("target") or {})), "")
     ref = spec.get("scaleTargetRef") or {}
+    if reading is not None:
+        unit = "%" if reading.is_percent else ""
+        metric, value, target = reading.metric, reading.value + unit, reading.target + unit
+    else:
+        value, (metric, target) = "", _wanted(dig(spec, "metrics", 0))
     return AutoscalerRecord(
         id=key, address=f"object:{stored.id}", workload=f"app/{stored.namespace}/{ref.get('kind')}/{ref.get('name')}",
-        least=spec.get("minReplicas", 1), most=spec.get("maxReplicas", 1),
-        metric=wanted.get("name") or dig(wanted, "metric", "name", default=""),
-        value=f"{current[field]}{_UNITS[field]}" if field in current else "",
-        target=f"{wanted['target'][field]}{_UNITS[field]}" if field else "",
+        least=spec.get("minReplicas", 1), most=spec.get("maxReplicas", 1), metric=metric, value=value, target=target,
     )
 
 
-def _source(metric: Object | None) -> Object:
-    """Returns the part of a metric that its type names."""
+def _wanted(metric: Object | None) -> tuple[str, str]:
+    """Returns the name and the target of a metric in an autoscaler's spec."""
     kind = dig(metric, "type", default="")
-    source: Object = dig(metric, kind[:1].lower() + kind[1:], default={})
-    return source
+    source = dig(metric, kind[:1].lower() + kind[1:], default={})
+    targets = (f"{value}{_UNITS[field]}" for field, value in (source.get("target") or {}).items() if field in _UNITS)
+    return source.get("name") or dig(source, "metric", "name", default=""), next(targets, "")

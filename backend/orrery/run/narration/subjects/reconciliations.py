@@ -39,9 +39,8 @@ class Reconciliations:
             for report in islice(holding, MOST_OF_A_REASON):
                 if decision := reconciliation_of(report.about.kind, report.reason):
                     yield _address(report.about), decision
-        for wait in self._waits.by_address.values():
-            if wait.kind == "not-ready":
-                yield wait.address, heartbeat_missed(waits_for(round((wait.due_ns - wait.from_ns) / SECOND)))
+        for name, awaited in self._waits.awaited_heartbeats():
+            yield f"host:{name}", heartbeat_missed(waits_for(round(awaited.grace_s)))
 
 
 def _address(ref: ObjectRef) -> str:

@@ -136,8 +136,10 @@ export class Played {
 
   private hopsIn(tables: Tables): HopRecord[] {
     const sinceNs = player.focus?.since_ns;
-    if (sinceNs === undefined && store.story && route.choice?.kind !== 'flow')
-      return hopsOfStep([...store.table('hop').values()], store.story, this.focus()?.actors ?? []);
+    if (sinceNs === undefined && store.story && route.choice?.kind !== 'flow') {
+      const { actors = [], decision } = this.focus() ?? {};
+      return hopsOfStep([...store.table('hop').values()], store.story, actors, decision?.controller);
+    }
     return [...tables.table('hop').values()].filter(({ flow, last_ns, source, target }) =>
       sinceNs === undefined
         ? flow === this.flow && last_ns >= this.fromNs

@@ -38,9 +38,18 @@ export function fitted(name: string, room: number): string {
   return cut(letters);
 }
 
-/** A name, or else the first of its `ownWords` that fits, or else the first of them shortened. */
+/** "bil-wor" for "billing-worker": the beginnings of all words, as long as they fit. */
+function abbreviated(name: string, room: number): string | undefined {
+  if (!/^[a-z]+(-[a-z]+)+$/.test(name)) return undefined;
+  const cut = (letters: number) => name.replace(/[a-z]+/g, (word) => word.slice(0, letters));
+  return firstFitting([6, 5, 4, 3, 2].map(cut), room);
+}
+
+/** A name, or else the first of its `ownWords` that fits, or else a shortened form of the first of them or of the name. */
 export const shortName = (name: string, ownWords: readonly string[] | undefined, room: number): string =>
-  firstFitting([name, ...(ownWords ?? [])], room) ?? fitted(ownWords?.[0] ?? name, room);
+  firstFitting([name, ...(ownWords ?? [])], room) ??
+  abbreviated(ownWords?.[0] ?? name, room) ??
+  fitted(ownWords?.[0] ?? name, room);
 
 export const firstFitting = (texts: readonly string[], room: number): string | undefined =>
   texts.find((text) => text.split('\n').every((line) => textWidth(line) <= room));

@@ -7,6 +7,7 @@
   import { hueOf, signOf } from '../../../pictures/figure/tones';
   import { localize, tryText } from '../../../text/index.svelte';
   import type { Box } from '../../../wire';
+  import { API } from '../layout/plane';
   import { firstFitting } from '../layout/rects';
   import NoteView from '../NoteView.svelte';
   import Thing from '../Thing.svelte';
@@ -17,10 +18,10 @@
   const [ICON, LINE] = [1.55, 1.38];
   const room = $derived(rect.w - 0.75);
   const spareLines = $derived(Math.floor(rect.h / LINE) - 2 - Number(!!box.state));
-  /** Its icon stands beside the name, or above it in a tall box. */
+  /** Its icon stands beside the name, or above it in a tall box. The API server needs its spare line for the load balancer. */
   const title = $derived.by(() => {
     const whole = localize(box.title);
-    const wordings = [whole, ...(spareLines === 1 ? [whole.replace(' ', '\n')] : [])];
+    const wordings = [whole, ...(spareLines === 1 && box.id !== API ? [whole.replace(' ', '\n')] : [])];
     const beside = firstFitting(wordings, room - ICON);
     const text = beside ?? firstFitting(wordings, room) ?? tryText(`overview.${box.id}.brief`, whole);
     return { text, icon: firstFitting([text], room - ICON) ? 'beside' : spareLines > 2 ? 'above' : 'none' };

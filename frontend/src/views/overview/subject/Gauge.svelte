@@ -27,7 +27,7 @@
 <style>
   .gauge {
     min-width: 2em;
-    height: 0.7em;
+    height: var(--thickness, 0.7em);
     margin-right: 0.25em;
     background: color-mix(in srgb, var(--line) 45%, transparent);
   }

@@ -3,10 +3,14 @@
   import Icon from '../../../parts/Icon.svelte';
   import { presentation } from '../../../settings/presentation.svelte';
   import { access } from '../../../state/access.svelte';
+  import { store } from '../../../state/store.svelte';
   import { t } from '../../../text/index.svelte';
   import { bottomOf, styleOf } from '../layout/rects';
   import { useMap } from '../map.svelte';
+  import { isHealthy } from '../workers/pods';
+  import { workloadAt } from './focus';
   import { labelsOf } from './labelPlaces';
+  import { rowsOf } from './rows';
 
   const map = useMap();
   const { plan } = $derived(map);
@@ -18,8 +22,18 @@
       const highest = slots.findLast((uid) => pods.some((pod) => pod.uid === uid));
       return (highest && map.slotOf(highest, name)) || [];
     });
-    const services = map.serviceRow().flatMap(({ service, rect }) => (service ? [rect] : []));
-    return labelsOf(plan, pods, services.toReversed(), presentation.hasControls && access.actsHere);
+    const services = map.serviceRow().filter(({ service }) => service);
+    const { focus } = map;
+    const workload = focus && workloadAt(focus.workload, store);
+    const rows = workload ? rowsOf(workload, focus, false, store) : [];
+    return labelsOf(plan, {
+      pods,
+      troubled: map.pods.flatMap((pod) => (!isHealthy(pod) && pod.node && map.slotOf(pod.uid, pod.node)) || []),
+      services: services.map(({ rect }) => rect).toReversed(),
+      requested: services.filter(({ service, isLow }) => service === focus?.service && !isLow).map(({ rect }) => rect),
+      hasSquares: rows.some(({ kind }) => kind === 'set' || kind === 'range'),
+      hasPower: presentation.hasControls && access.actsHere,
+    });
   });
 </script>
 

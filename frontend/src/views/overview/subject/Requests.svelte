@@ -10,13 +10,22 @@
   import { all, steady, useMap } from '../map.svelte';
   import { feedOf } from './feeds';
 
-  /** `source`: the box from which the lines start. */
-  const { service, source }: { service: string; source: Rect } = $props();
-  const MOST_LINES = 24;
+  /** `source`: the box from which the lines start. If it `isLow`, another may be above it, so they leave at its side. */
+  const { service, source, isLow }: { service: string; source: Rect; isLow: boolean } = $props();
+  const [MOST_LINES, BESIDE] = [24, 0.2];
   const map = useMap();
   const { plan } = $derived(map);
   const record = $derived(store.table('availability').get(`availability/${service}`));
   const start = $derived({ x: middle(source).x, y: source.y });
+  const lead = $derived.by(() => {
+    if (!isLow) return [start, { x: start.x, y: plan.laneY }];
+    const [x, { y }] = [rightOf(source), middle(source)];
+    return [
+      { x, y },
+      { x: x + BESIDE, y },
+      { x: x + BESIDE, y: plan.laneY },
+    ];
+  });
   /** Other workers would be in the way of the lines; then only their ends are marked. */
   const hasLines = $derived([...plan.workers.values()].every((frame) => isInFirstRow(frame, plan)));
 
@@ -33,7 +42,7 @@
         const own: Point[] = !hasLines
           ? [{ x: isDot ? rightOf(slot) : middle(slot).x, y: bottomOf(slot) }]
           : feedOf(slot, area, plan.laneY);
-        const points = hasLines ? [start, { x: start.x, y: plan.laneY }, ...own] : own;
+        const points = hasLines ? [...lead, ...own] : own;
         return [{ uid, points, end: points.at(-1)!, fails: silent.includes(uid) }];
       })
       .reverse();

@@ -36,10 +36,11 @@
   {:else if row.kind === 'pending'}<NoteView note={pendingNote(row.pod)} {room} />
   {:else if row.kind === 'target'}
     {@const { metric, value, target } = row.autoscaler}
-    <span class="clip">{t('subject.autoscaler')}</span>
-    <b class="push-end weight-600">
-      {t('subject.target', { metric: metricOf(metric), value: value || '?', target })}
-    </b>
+    {@const reading = t('subject.target', { metric: metricOf(metric), value: value || '?', target })}
+    <span class="clip">
+      {firstFitting([t('subject.autoscaler.saw')], room - textWidth(reading) - 0.4) ?? t('subject.autoscaler')}
+    </span>
+    <b class="push-end weight-600">{reading}</b>
   {:else if row.kind === 'range'}
     {@const { least, most } = row.autoscaler}
     {@const range = t('subject.range', { count: row.pods.length, least, most })}
@@ -66,8 +67,11 @@
     </span>
   {:else if row.kind === 'budget'}
     {@const { name, needed, healthy } = row.budget}
-    <Sign name="shield" /><span class="clip">{t('subject.budget', { name: fitted(name, LONGEST_NAME - 2) })}</span>
-    <b class="push-end weight-600">{t('subject.needs', { needed, healthy })}</b>
+    {@const counts = t('subject.needs', { needed, healthy })}
+    <Sign name="shield" /><span class="clip">
+      {t('subject.budget', { name: firstFitting([name], room - textWidth(counts) - 5.5) ?? '' })}
+    </span>
+    <b class="push-end weight-600">{counts}</b>
   {:else if row.kind === 'eviction'}
     {@const refused = row.pods.filter(({ uid }) => row.budget.refused.includes(uid)).map(podTitle)}
     <NoteView note={evictionNote(row.budget, refused)} {room} />

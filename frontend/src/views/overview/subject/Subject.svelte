@@ -11,11 +11,11 @@
   const map = useMap();
   const { plan } = $derived(map);
   const workload = $derived(workloadAt(focus.workload, store));
-  const box = $derived(map.serviceRow().find(({ service, isLow }) => service && service === focus.service && !isLow));
+  const box = $derived(map.serviceRow().find(({ service }) => service && service === focus.service));
 </script>
 
 {#if focus.decision && plan.decision}<Decision decision={focus.decision} place={plan.decision} />{/if}
-{#if workload}<WorkloadCard {focus} {workload} hasChart={!!focus.service && !box} />{/if}
+{#if workload}<WorkloadCard {focus} {workload} hasChart={!!focus.service && (!box || box.isLow)} />{/if}
 {#if focus.service && (box || workload)}
-  {#key focus.service}<Requests service={focus.service} source={box?.rect ?? plan.subject} />{/key}
+  {#key focus.service}<Requests service={focus.service} source={box?.rect ?? plan.subject} isLow={!!box?.isLow} />{/key}
 {/if}

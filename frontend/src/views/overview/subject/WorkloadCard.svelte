@@ -4,7 +4,7 @@
   import { beginOf } from '../../../model/stories';
   import { store } from '../../../state/store.svelte';
   import { localize, t } from '../../../text/index.svelte';
-  import { firstFitting, fitted, styleOf, textWidth } from '../layout/rects';
+  import { firstFitting, fitted, shortName, styleOf, textWidth } from '../layout/rects';
   import { useMap } from '../map.svelte';
   import { applicationOf } from '../workers/pods';
   import { amountOf } from './amounts';
@@ -15,6 +15,7 @@
 
   /** `hasChart`: the Service's own box has no room for its chart. */
   const { focus, workload, hasChart }: { focus: Focus; workload: Workload; hasChart: boolean } = $props();
+  const CHART = 7.5;
   const map = useMap();
   const { subject: place, decision: decisionPlace } = $derived(map.plan);
   const room = $derived(place.w - 1.2);
@@ -27,7 +28,13 @@
   const rows = $derived(rowsOf(workload, focus, hasRolled, store));
   const kind = $derived(workload.type === 'pod' ? 'Pod' : workload.kind);
   const address = $derived(workload.type === 'pod' ? `pod:${workload.uid}` : workload.address);
-  const title = $derived(`${kind} ${fitted(workload.name, room - textWidth(kind) - 2)}`);
+  const isChartBeside = $derived(hasChart && rows.length >= 2);
+  const title = $derived.by(() => {
+    const { name } = workload;
+    if (!isChartBeside) return `${kind} ${fitted(name, room - textWidth(kind) - 2)}`;
+    const ownWords = map.ownWords.get(`${workload.namespace}/${name}`);
+    return firstFitting([`${kind} ${name}`], room - CHART - 2) ?? shortName(name, ownWords, room - CHART - 2);
+  });
   /** An autoscaler takes both lines, so the marks in its Pods' bars are explained beside the title. */
   const use = $derived(
     rows[0]?.kind === 'target' ? pods.map((pod) => useOf(pod, focus.gauge, store)).find(Boolean) : undefined,
@@ -53,12 +60,15 @@
     {:else}
       <div class="words">
         <i class="painted rigid"></i><b class="clip weight-650">{title}</b>
-        {#if request && textWidth(title + request) + 2.5 < room}<i class="tick push-end"></i>{request}
+        {#if isChartBeside}<div class="push-end rigid" style:width="{CHART}em">
+            <SuccessChart service={focus.service} />
+          </div>
+        {:else if request && textWidth(title + request) + 2.5 < room}<i class="tick push-end"></i>{request}
         {:else if image && textWidth(title + image) + 2.5 < room}<span class="push-end">{image}</span>{/if}
       </div>
     {/if}
     {#each rows as row, at (at)}<RowView {row} gauge={focus.gauge} {room} />{/each}
-    {#if hasChart && rows.length < 2}<SuccessChart service={focus.service} isNamed />{/if}
+    {#if hasChart && !isChartBeside}<SuccessChart service={focus.service} isNamed />{/if}
   </div>
 {/if}
 

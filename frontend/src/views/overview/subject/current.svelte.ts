@@ -1,4 +1,5 @@
 /** Chooses what the map is about: an open menu's thing, a story under way, the selection, or a story's ending. */
+import { untrack } from 'svelte';
 import { menu, type Subject } from '../../../state/menu.svelte';
 import { route } from '../../../state/route.svelte';
 import { store } from '../../../state/store.svelte';
@@ -17,11 +18,15 @@ function told(): Focus | null {
   return focusOfStep([...story.whole.steps.slice(0, story.index), story.step], store);
 }
 
-export const currentFocus = (): (() => Focus | null) =>
-  steady(
+export function currentFocus(): () => Focus | null {
+  const storyBeforeMenu = $derived(menu.open && untrack(() => store.story?.whole.id));
+  // A menu stays open for scaling, and then gives way to the story that it has started.
+  const menuLeads = $derived(storyBeforeMenu === store.story?.whole.id);
+  return steady(
     () =>
-      selected(menu.open?.subject) ??
+      (menuLeads ? selected(menu.open?.subject) : null) ??
       (store.story?.isEnding === false ? told() : null) ??
-      selected(route.choice) ??
+      selected(menu.open?.subject ?? route.choice) ??
       told(),
   );
+}

@@ -150,8 +150,9 @@ export function focusOfStep(steps: readonly StepView[], tables: Tables): Focus {
         ? workers.map((host) => `${host}/kube-proxy`)
         : [actor],
   );
+  const isHeld = topic === 'budget' && !actors.includes(CONTROLLERS);
   // What a controller is waiting for would distract from somebody else's work, and lags behind a result.
-  const isWaiting = tone === 'ok' ? found.gauge === 'cpu' : actors.length === 0 || topic === 'budget';
+  const isWaiting = tone === 'ok' ? found.gauge === 'cpu' : actors.length === 0 || isHeld;
   const shown = decision ?? (isWaiting ? found.decision : null);
   const components = about.map((each) => idOf(each, 'component')).filter(Boolean);
   return {

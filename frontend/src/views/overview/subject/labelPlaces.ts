@@ -4,7 +4,7 @@ import type { Plan } from '../layout/courses';
 import { API, SCHEDULER } from '../layout/plane';
 import { bottomOf, rect, rightOf, within } from '../layout/rects';
 
-export type SymbolName = 'replicas' | 'wire' | 'pod' | 'bars' | 'power' | 'service' | 'add';
+export type SymbolName = 'replicas' | 'wire' | 'pod' | 'bars' | 'power' | 'service' | 'requests' | 'workload' | 'add';
 
 export interface SymbolLabel {
   name: SymbolName;
@@ -16,12 +16,21 @@ const [WIDE, NARROW, GAP] = [{ w: 16.5, h: 2.9 }, { w: 12.5, h: 4.1 }, 0.6];
 
 const meet = (a: Rect, b: Rect) => a.x < rightOf(b) && b.x < rightOf(a) && a.y < bottomOf(b) && b.y < bottomOf(a);
 
-/** `pods`: the places of some Pods. A label takes the first of its examples beside which it finds room. */
+/** The places of what is on the map now. No label covers a Pod that is `troubled`. */
+export interface Examples {
+  pods: readonly Rect[];
+  troubled: readonly Rect[];
+  services: readonly Rect[];
+  /** The Service whose requests are drawn. */
+  requested: readonly Rect[];
+  hasSquares: boolean;
+  hasPower: boolean;
+}
+
+/** A label takes the first of its examples beside which it finds room. */
 export function labelsOf(
   plan: Plan,
-  pods: readonly Rect[],
-  services: readonly Rect[],
-  hasPower: boolean,
+  { pods, troubled, services, requested, hasSquares, hasPower }: Examples,
 ): SymbolLabel[] {
   const { w, h } = plan.isUpright ? NARROW : WIDE;
   const [workers, api, scheduler] = [[...plan.workers.values()], plan.roles.get(API)!, plan.roles.get(SCHEDULER)!];
@@ -29,6 +38,8 @@ export function labelsOf(
   const top = (place: Rect) => ({ x: middle(place).x, y: place.y });
   const examples: [SymbolName, Point[], side: -1 | 1][] = [
     ['replicas', [{ x: middle(scheduler).x, y: bottomOf(scheduler) - 0.3 }], 1],
+    ['requests', requested.map((place) => ({ x: middle(place).x, y: plan.laneY })), -1],
+    ['workload', hasSquares ? [top(plan.subject)] : [], -1],
     ['pod', pods.map(top), -1],
     ['service', services.map(top), -1],
     [
@@ -57,6 +68,7 @@ export function labelsOf(
     const isFree = ({ place, points }: SymbolLabel) =>
       place.y >= 0 &&
       bottomOf(place) <= plan.height &&
+      !troubled.some((pod) => meet(pod, place)) &&
       placed.every(
         (other) =>
           !meet(other.place, place) &&

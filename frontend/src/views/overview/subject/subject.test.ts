@@ -129,7 +129,14 @@ it('leads no request through another Pod', () => {
 });
 
 it('has a label for every symbol on a wide map, and for most on a phone', () => {
-  const counts = PLANS.map(({ plan, slots }) => labelsOf(plan, slots.slice(0, 2), servicePlaces(plan, 3), true).length);
+  const counts = PLANS.map(({ plan, slots }) => {
+    const services = servicePlaces(plan, 3);
+    const calm = { pods: slots.slice(0, 2), troubled: [], services, requested: [], hasSquares: false, hasPower: true };
+    const busy = { ...calm, troubled: slots.slice(2, 3), requested: services.slice(1, 2), hasSquares: true };
+    const names = labelsOf(plan, busy).map(({ name }) => name);
+    if (!plan.isUpright) expect(names).toEqual(expect.arrayContaining(['requests', 'workload', 'pod']));
+    return labelsOf(plan, calm).length;
+  });
   expect(counts.slice(0, 3)).toEqual([7, 7, 7]);
   expect(counts[3]).toBeGreaterThanOrEqual(4);
 });

@@ -1,13 +1,24 @@
-/** What the subject adds to a worker's notes: a refused eviction, a leak, and the volumes that are attached there. Pure functions. */
+/** What a worker's notes say about refused evictions, and about the subject's leaks and volumes. Pure functions. */
 import { podTitle } from '../../../pictures/figure/make';
 import type { Tables } from '../../../state/store.svelte';
 import { t } from '../../../text/index.svelte';
 import type { Note } from '../troubles';
-import { appsOf, budgetOf, type Focus, isLeaking } from './focus';
+import { appsOf, type Focus, isLeaking } from './focus';
 
-export function workerNotes(worker: string, focus: Focus, tables: Tables): Note[] {
-  const pods = focus.pods.flatMap((uid) => tables.table('pod').get(`pod/${uid}`) ?? []);
-  const refused = pods.filter(({ uid, node }) => node === worker && budgetOf(pods, tables)?.refused.includes(uid));
+const podsAt = (uids: readonly string[], tables: Tables) =>
+  uids.flatMap((uid) => tables.table('pod').get(`pod/${uid}`) ?? []);
+
+/** A refusal holds up a drain, so it stays whatever the subject is. */
+function refusals(worker: string, tables: Tables): Note[] {
+  const uids = [...tables.table('budget').values()].flatMap(({ refused }) => refused);
+  const pods = podsAt([...new Set(uids)], tables).filter(({ node }) => node === worker);
+  if (pods.length === 0) return [];
+  const text = t('subject.stays', { pod: pods.map(podTitle).join(', ') });
+  return [{ text, brief: t('subject.stays.brief'), tone: 'bad', icon: 'shield' }];
+}
+
+export function workerNotes(worker: string, focus: Focus | null, tables: Tables): Note[] {
+  const pods = podsAt(focus?.pods ?? [], tables);
   const volumes = appsOf('claim', pods, tables).flatMap((claim): Note[] => {
     const volume = tables.table('volume').get(`volume/${claim.namespace}/${claim.name}`);
     const isUsed = pods.some((pod) => pod.node === worker && appsOf('claim', [pod], tables).includes(claim));
@@ -19,12 +30,6 @@ export function workerNotes(worker: string, focus: Focus, tables: Tables): Note[
       ? [{ text: t('subject.awaited', { name }), brief: t('subject.awaited.brief'), tone: 'wait', icon: 'disk' }]
       : [{ text: name, tone: 'plain', icon: 'disk' }];
   });
-  const refusals = refused.map((pod): Note => ({
-    text: t('subject.stays', { pod: podTitle(pod) }),
-    brief: t('subject.stays.brief'),
-    tone: 'bad',
-    icon: 'shield',
-  }));
   const leaks = pods
     .filter((pod) => pod.node === worker && isLeaking(pod, tables))
     .map((pod): Note => ({
@@ -33,5 +38,5 @@ export function workerNotes(worker: string, focus: Focus, tables: Tables): Note[
       tone: 'wait',
       icon: 'bell',
     }));
-  return [...refusals, ...leaks, ...volumes];
+  return [...refusals(worker, tables), ...leaks, ...volumes];
 }

@@ -42,22 +42,22 @@
   const ownWords = $derived(map.ownWords.get(applicationOf(pod)) ?? []);
   const fitsBesideSign = $derived(!!firstFitting([localize(box.title), ...ownWords], rect.w - 2.2));
   const gauge = $derived(isSubject ? (map.focus?.gauge ?? '') : '');
-  /** Its use takes the place of its state, unless that says why it is not ready. */
-  const hasGauge = $derived(
-    isCard &&
-      pod.ready &&
+  const showsUse = $derived(
+    pod.ready &&
       pod.actual === 'running' &&
       box.tone !== 'bad' &&
       !pod.terminating &&
       !!map.parts?.useOf(pod, gauge, store),
   );
+  /** In a card, its use takes the place of its state, unless that says why it is not ready. */
+  const hasGauge = $derived(isCard && showsUse);
   const isSignAbove = $derived(
     isCard
       ? !map.isLesson && (hasGauge || fitsBesideSign)
       : !version && rect.w > Math.max(6.8, textWidth(localize(box.title)) + 2.3),
   );
-  /** A chip has no second line for a StatefulSet's ordinal. */
-  const numbered = $derived(!isCard && pod.owner?.startsWith('StatefulSet/') ? [pod.name] : []);
+  /** Without a free second line, a StatefulSet's ordinal stays with the name. */
+  const numbered = $derived((!isCard || hasGauge) && pod.owner?.startsWith('StatefulSet/') ? [pod.name] : []);
   const titles = $derived(map.task ? [pod.name, podTitle(pod).replace(/-(?=[^-]*$)/, '…')] : [localize(box.title)]);
   const title = $derived(
     firstFitting([...numbered, ...titles, shortPodName(pod).app, ...ownWords], rect.w - (isSignAbove ? 2.2 : 0.95)) ??
@@ -72,8 +72,10 @@
     ),
   );
   const initials = $derived(rect.w >= LETTER && firstFitting([map.initials.get(applicationOf(pod)) ?? ''], rect.w));
-  const tag = $derived(versionName && fitted(versionName, Math.min(LONGEST_TAG, rect.w - 2.5)));
-  const fitsBeside = (text: string) => textWidth(text + tag) + (isCard ? 1.8 : BESIDE_TAG) < rect.w;
+  const wholeTag = $derived(versionName && fitted(versionName, Math.min(LONGEST_TAG, rect.w - 2.5)));
+  const fitsBeside = (text: string) => textWidth(text + wholeTag) + (isCard ? 1.8 : BESIDE_TAG) < rect.w;
+  /** Where a chip has no room for both, an old Pod keeps its name, and only a new one shows its version. */
+  const tag = $derived(!isCard && version?.isOld && !fitsBeside(title) ? '' : wholeTag);
   const shortened = $derived(fitted(title, rect.w - textWidth(tag) - BESIDE_TAG));
   const restarts = $derived(
     isCard && store.table('wait').get(`wait/${box.address}`)?.kind === 'restart' && textWidth(title) + TIMER < rect.w,
@@ -122,8 +124,8 @@
           <Icon name="restart" size={0.9} />{pod.restarts}
         </span>{:else if isSignAbove}<Sign name={sign} />{:else if !isCard}{@render corner()}{/if}
     </span>
-    {#if hasGauge && map.parts}
-      <span class="words minor"><map.parts.PodUse {pod} {gauge} /></span>
+    {#if showsUse && map.parts}
+      <map.parts.PodUse {pod} {gauge} {isCard} />
     {:else if isCard}
       <span class="words minor {box.tone === 'ok' && !map.isLesson ? 'muted' : 'hue weight-500 tight'}">
         {#if !isSignAbove}<Sign name={sign} />{/if}<span class="clip">

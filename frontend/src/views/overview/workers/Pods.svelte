@@ -27,7 +27,7 @@
     pointer-events: auto;
   }
 
-  .pods > :global(.thing.subject.ok) {
+  .pods > :global(.thing.subject:is(.ok, .unknown)) {
     border-color: var(--app);
     outline: 1px solid var(--app);
   }

@@ -12,21 +12,36 @@
     cpu: { own: 'cpu_milli', used: 'cpu_requested_milli', unit: 1000 },
     memory: { own: 'memory_bytes', used: 'memory_requested_bytes', unit: 2 ** 30 },
   } as const;
+  const ROOM = { word: 10, all: 13.5, task: 19 };
   const map = useMap();
   const { own, used, unit } = $derived(FIELDS[resource]);
   const percent = (amount: number) => (100 * amount) / Math.max(1, node[own]);
+  /** While its decision is shown, the Pod is only the dashed part of the bar, even if it is bound already. */
+  const placed = $derived(
+    map.played.isDeciding
+      ? map.pods.find(({ uid, node: name }) => uid === map.played.decision[0]!.pod && name === node.name)
+      : undefined,
+  );
+  const taken = $derived(node[used] - (placed?.[own] ?? 0));
   const shares = steady(() => {
-    const pods = map.pods.filter((pod) => pod.node === node.name && pod[own] > 0);
+    const pods = map.pods.filter((pod) => pod.node === node.name && pod[own] > 0 && pod !== placed);
     return [...groupBy(pods, applicationOf)].map(([name, each]) => ({
       name,
       width: percent(each.reduce((sum, pod) => sum + pod[own], 0)),
     }));
   });
-  const asked = $derived(map.played.isDeciding ? map.played.decision[0]![own] : 0);
-  const free = $derived(Math.max(0, node[own] - node[used]));
+  /** A Pod of the subject for which the scheduler has found too little of this resource. */
+  const unplaced = $derived(
+    map
+      .seatsOf('')
+      .pods.find(({ uid, message }) => map.focus?.pods.includes(uid) && message.includes(`Insufficient ${resource}`)),
+  );
+  const asked = $derived(map.played.isDeciding ? map.played.decision[0]![own] : (unplaced?.[own] ?? 0));
+  const free = $derived(Math.max(0, node[own] - taken));
   const label = $derived(t(`overview.${resource}`));
-  /** Without room for the word, the bar's title has it. */
-  const isSpelledOut = $derived(map.plan.inside.bars.w >= (map.task ? 19 : 13.5));
+  const fitsAll = $derived(map.plan.inside.bars.w >= (map.task ? ROOM.task : ROOM.all));
+  /** A short bar says "requested" rather than its percentage, except in a lesson. What is free matters more than both. */
+  const isSpelledOut = $derived(fitsAll || (!map.isLesson && asked === 0 && map.plan.inside.bars.w >= ROOM.word));
   const isQuiet = $derived(map.isAside(SCHEDULER));
 </script>
 
@@ -44,7 +59,7 @@
         .join(', '),
     })}
   >
-    <i class="used absolute h-full" style:width="{Math.min(100, percent(node[used]))}%"></i>
+    <i class="used absolute h-full" style:width="{Math.min(100, percent(taken))}%"></i>
     {#each shares() as { name, width } (name)}<i
         class="share painted relative"
         style:width="{width}%"
@@ -58,13 +73,17 @@
         style:width="{Math.min(percent(asked), percent(free) + 4)}%"
       ></i>{/if}
   </div>
-  <span class="amount minor rigid text-end" class:wide={asked > 0} class:text-red={asked > free}>
-    {map.task
-      ? t('workspace.cpu', { used: node[used] / unit, all: node[own] / unit })
-      : asked > 0
-        ? t(`overview.${resource}.free`, { amount: Number((free / unit).toFixed(resource === 'cpu' ? 2 : 1)) })
-        : `${Math.round(percent(node[used]))}%`}
-  </span>
+  {#if fitsAll || !isSpelledOut}<span
+      class="amount minor rigid text-end"
+      class:wide={asked > 0}
+      class:text-red={asked > free}
+    >
+      {map.task
+        ? t('workspace.cpu', { used: taken / unit, all: node[own] / unit })
+        : asked > 0
+          ? t(`overview.${resource}.free`, { amount: Number((free / unit).toFixed(resource === 'cpu' ? 2 : 1)) })
+          : `${Math.round(percent(taken))}%`}
+    </span>{/if}
 </div>
 
 <style>

@@ -78,7 +78,7 @@
     const left = isUnexplained
       ? [{ text: t('overview.silent'), tone: 'wait' as const }]
       : states().slice(beside.length);
-    const own = (map.focus && map.parts?.workerNotes(name, map.focus, store)) ?? [];
+    const own = map.parts?.workerNotes(name, map.focus, store) ?? [];
     const counts = !!wait && inside.lines > Math.min(1, left.length);
     const first = onLines([...left, ...own], inside.lines - Number(counts));
     let free = inside.lines - first.length - Number(counts);

@@ -48,3 +48,10 @@ it('keeps shortened names apart and recognizable', () => {
     'CrashLoopBackOff',
   ]);
 });
+
+it('keeps the beginning of each word in a name that shares all its words', () => {
+  const names = ['billing-api', 'billing-worker', 'invoice-api', 'invoice-worker'];
+  const words = ownWordsOf(names.map((name) => `shop/${name}`));
+  const short = names.map((name) => shortName(name, words.get(`shop/${name}`), 4.2));
+  expect(short.map((each) => each.replace(/^(..).*-(..).*$/, '$1 $2'))).toEqual(['bi ap', 'bi wo', 'in ap', 'in wo']);
+});

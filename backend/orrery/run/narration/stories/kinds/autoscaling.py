@@ -229,7 +229,7 @@ def _measured(reading: reasons.MetricReading) -> str:
             metric=short(reading.metric), value=reading.value, target=reading.target,
         )
     return localized(
-        "The Pods use {value} % of their requested {metric}; the target is {target} %.",
-        "Pod가 {metric} 요청량의 {value}%를 쓰고 있고 목표는 {target}%입니다.",
+        "The last reading is {value} % of the requested {metric}; the target is {target} %.",
+        "최근 측정값은 {metric} 요청량의 {value}%이고 목표는 {target}%입니다.",
         value=reading.value, metric="CPU" if reading.metric == "cpu" else short(reading.metric), target=reading.target,
     )

@@ -51,6 +51,7 @@ _MEANINGS = {
 class ChangeTeller(CommandTeller):
     def __init__(self, sources: StorySources, story: LiveStory, command: PersonCommand) -> None:
         super().__init__(sources, story, command)
+        story.topic = "budget" if self.writes[0].kind == "PodDisruptionBudget" else ""
         self._reactions = StoryReactions(self)
         self._first = [each.text for each in chain_of(sources.inquire(), self.writes[0].stored.document)]
 

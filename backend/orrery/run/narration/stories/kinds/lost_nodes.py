@@ -132,7 +132,7 @@ class LostNodesTeller(InjectionTeller):
             sentence = both(
                 sentence,
                 localized(
-                    "No Service is down, thanks to other replicas.", "다른 레플리카 덕분에 중단된 Service는 없습니다."
+                    "Some requests fail, but no Service is down.", "일부 요청은 실패하지만 중단된 Service는 없습니다."
                 ),
             )
         return StepText("opening", title, sentence, tone="bad", about=about)

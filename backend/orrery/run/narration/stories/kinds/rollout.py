@@ -16,6 +16,7 @@ from orrery.run.narration.stories.sources import StorySources
 from orrery.run.narration.stories.story import BY_CONTROLLER, BY_KUBELET, StepText
 from orrery.run.narration.stories.wording import as_sentence, both, fitting, image_name, pod_addresses, short
 from orrery.run.narration.stories.workload import FollowedWorkload
+from orrery.run.narration.subjects.phrases import ready_too_briefly
 from orrery.run.words.reasons import clause
 
 _ONE_BY_ONE = localized("One by one", "차례로 교체")
@@ -67,7 +68,7 @@ def _first_ready(workload: FollowedWorkload, pod: Object) -> StepText:
     )
     return StepText(
         "first", localized("First Pod ready", "첫 Pod 준비"), sentence, background, about=pod_addresses([pod]),
-        by=BY_KUBELET,
+        by=BY_KUBELET, decision=ready_too_briefly(seconds) if seconds else None,
     )
 
 
