@@ -168,7 +168,7 @@ def test_a_presented_story_has_large_whole_text_and_nothing_covers_it(stage, kin
 def test_a_menu_gives_way_to_its_story_and_a_request_leaves_the_subject_free(stage):
     open_shop(stage)
     pod_of(stage, "api").locator("button").click()
-    stage.expect(lambda: "Memory used" in stage.shown("subject"))
+    stage.advance_until("the menu shows its Pod's use", lambda: "Memory used" in stage.shown("subject"), 5)
     act(stage, "scale-up", "object/deployments/shop/api")
     stage.advance_until("the card counts the Pods", lambda: "of 3 ready" in stage.shown("subject"), 0.5)
     stage.page.keyboard.press("Escape")

@@ -83,7 +83,13 @@
 </script>
 
 {#snippet versionTag()}
-  <b class="version minor rigid push-end {version?.isOld ? 'on-chip' : 'on-brass'}" data-testid="version">{tag}</b>
+  <b
+    class="version minor rigid push-end {version?.isOld ? 'on-chip' : 'on-brass'}"
+    class:slim={!isCard}
+    data-testid="version"
+  >
+    {tag}
+  </b>
 {/snippet}
 
 {#snippet corner()}
@@ -163,6 +169,10 @@
     padding: 0 0.3em;
     border-radius: 0.5em;
     line-height: 1.1;
+  }
+
+  .slim {
+    padding: 0 0.1em;
   }
 
   .colour {
