@@ -143,7 +143,7 @@ class Projections:
         self._add(StandingWatches, store)
         self.etcd_activity = self._add(EtcdActivity)
         self.marks = self._add(Marks, store, self.objects)
-        self.causal = self._add(FactRecorder, cluster, self.objects)
+        self.causal: FactRecorder = self._add(FactRecorder, cluster, self.objects)
         self._add(FlowProgress, store, self.causal.log)
         held = HeldWorkloads(self.objects, self.reports, self.inquire)
         stuck = self._add(StuckObjects, cluster, self.objects, faults, plane, self.causal.log, held, self.inquire)

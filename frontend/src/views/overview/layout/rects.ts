@@ -42,7 +42,7 @@ export function fitted(name: string, room: number): string {
 function abbreviated(name: string, room: number): string | undefined {
   if (!/^[a-z]+(-[a-z]+)+$/.test(name)) return undefined;
   const cut = (letters: number) => name.replace(/[a-z]+/g, (word) => word.slice(0, letters));
-  return firstFitting([6, 5, 4, 3, 2].map(cut), room);
+  return firstFitting([4, 3, 2].map(cut), room);
 }
 
 /** A name, or else the first of its `ownWords` that fits, or else a shortened form of the first of them or of the name. */

@@ -1,7 +1,7 @@
 /** The lines of a workload's card, the most important first. Pure functions. */
 import type { Tables } from '../../../state/store.svelte';
 import type { AppRecord, AutoscalerRecord, BudgetRecord, PodRecord, ResourceUse, VolumeRecord } from '../../../wire';
-import { appsOf, autoscalerOf, budgetOf, type Focus, podsOf, type Workload } from './focus';
+import { appsOf, autoscalerOf, budgetOf, type Focus, isLeaking, podsOf, type Workload } from './focus';
 
 /** `isKilled`: its container has just been killed for lack of memory. */
 export type Use = ResourceUse & { isKilled: boolean };
@@ -82,7 +82,7 @@ export function rowsOf(workload: Workload, { topic, gauge }: Focus, hasRolled: b
   const scaling: Row[] = autoscaler ? (['target', 'range'] as const).map((kind) => ({ kind, autoscaler, pods })) : [];
   const guard: Row[] = budget ? (['budget', 'eviction'] as const).map((kind) => ({ kind, budget, pods })) : [];
   const [use, claims] = [useRows(pods, gauge, tables), claimRows(all, tables)];
-  const load = gauge === 'cpu' ? [scaling, use] : [use, scaling];
+  const load = pods.some((pod) => isLeaking(pod, tables)) ? [use, scaling] : [scaling, use];
   const first = {
     replicas: sets.length > 1 ? [sets] : [claims, sets],
     load,

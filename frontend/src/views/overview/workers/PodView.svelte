@@ -25,18 +25,18 @@
   const rect = $derived(slotRect(form, at));
   const isGone = $derived(!store.table('pod').has(pod.id));
   const isSubject = $derived(!!map.focus?.pods.includes(pod.uid));
+  /** Its number on the path of the request that is shown; 0 if it is not on it. */
+  const hop = $derived((clicks.shown?.progress?.path.findIndex((each) => each.pod === pod.uid) ?? -1) + 1);
   const box = $derived.by(() => {
     if (isGone) return ghostOf(pod, map.isLesson);
     if (map.task) return taskBox(pod, map.task);
     const isOther = map.subjects.marks.some((mark) => mark.startsWith('pod:')) && !map.subjects.has(`pod:${pod.uid}`);
     if (map.isLesson) return { ...spelledOut(pod), faint: isOther && !pod.terminating };
     const made = inShort(pod, isCutOff, store.table('fault'));
-    return { ...made, faint: !!map.focus && !isSubject && made.tone === 'ok' };
+    return { ...made, faint: !!map.focus && !isSubject && !hop && made.tone === 'ok' };
   });
   const version = $derived(map.isLesson || isGone ? undefined : map.versions.get(pod.uid));
   const versionName = $derived(version ? version.tag || t(version.isOld ? 'overview.old' : 'apps.new') : '');
-  /** Its number on the path of the request that is shown; 0 if it is not on it. */
-  const hop = $derived((clicks.shown?.progress?.path.findIndex((each) => each.pod === pod.uid) ?? -1) + 1);
   const sign = $derived(box.faint ? '' : signOf(box.tone));
   const isCard = $derived(form.level === 'card');
   const ownWords = $derived(map.ownWords.get(applicationOf(pod)) ?? []);

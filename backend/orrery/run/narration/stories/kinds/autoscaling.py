@@ -224,8 +224,8 @@ class AutoscalingTeller(CommandTeller):
 def _measured(reading: reasons.MetricReading) -> str:
     if not reading.is_percent:
         return localized(
-            "{metric} is at {value}, and the target is {target}.",
-            "{metric} 값은 {value}, 목표는 {target}입니다.",
+            "The last reading of {metric} is {value}; the target is {target}.",
+            "최근 {metric} 측정값은 {value}, 목표는 {target}입니다.",
             metric=short(reading.metric), value=reading.value, target=reading.target,
         )
     return localized(
