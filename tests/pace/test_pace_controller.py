@@ -212,8 +212,9 @@ def test_an_outage_under_load_is_slow_enough_to_watch(paced: PacedCluster) -> No
 
 def test_in_real_time_each_step_of_a_story_ends_a_segment_so_that_it_has_its_own_records(paced: PacedCluster) -> None:
     world, pace = paced.world, paced.pace
+    _ = world.history  # stories need the causes of events
     pace.mode, pace.factor, pace.pages_tell = "real-time", 60.0, True
-    api.send(world, "web", "POST", PODS.path("default"), manifests.pod("web"))
+    world.actions.apply([manifests.pod("web")])
     ends_ns: list[int] = []
     paced.watch(0.5, lambda: ends_ns.append(world.kernel.now_ns))
     story = world.projections.stories.latest

@@ -15,7 +15,7 @@ VARYING = (
     (r"worker-N(, worker-N)* and (worker-N|\d+ more)|\d+ nodes", "worker-N and others"),
     (r"-[b-df-hj-np-tv-z2-9]{5}\b", "-xxxxx"),
     (r"(after|took) (\d+ min )?\d+ s", r"\1 TIME"),
-    (r"use \d+ %", "use N %"),
+    (r"reading is \d+ %", "reading is N %"),
 )
 
 
