@@ -40,8 +40,12 @@ AXE = ROOT / "frontend" / "node_modules" / "axe-core" / "axe.min.js"
 WCAG = """
 async (part) => {
   const rules = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
-  const {violations} = await axe.run(part, {runOnly: rules, resultTypes: ["violations"]});
-  return violations.flatMap((rule) => rule.nodes.map(
+  const {violations} = await axe.run(part, {runOnly: rules, resultTypes: ["violations"], elementRef: true});
+  // axe takes a target at the foot of a scrolling map for one that the buttons below the map cover.
+  const isScrolledAway = ({element}) => element.getBoundingClientRect().bottom >
+    (element.closest('.figure.scroll')?.getBoundingClientRect().bottom ?? Infinity);
+  const nodesOf = ({id, nodes}) => nodes.filter((node) => id !== 'target-size' || !isScrolledAway(node));
+  return violations.flatMap((rule) => nodesOf(rule).map(
     (node) => `${rule.id}: ${node.html.slice(0, 160)} ${node.any[0]?.message ?? ''}`));
 }
 """

@@ -100,7 +100,9 @@ def _follow_sideways(stage: Stage, told: dict[str, Any]) -> None:
 def _choose(stage: Stage, told: dict[str, Any], event: dict[int, int]) -> None:
     """Selects a message by its number, then with keys; the inspector shows the same message."""
     stage.part("sequence-lecture").click()
-    shown = stage.page.locator("[data-number]").evaluate_all("rows => rows.map((row) => Number(row.dataset.number))")
+    numbered = stage.page.locator("[data-number]")
+    stage.wait("the sixteen messages are numbered", lambda: numbered.count() == 16)
+    shown = numbered.evaluate_all("rows => rows.map((row) => Number(row.dataset.number))")
     assert sorted(shown) == list(range(1, 17)) and shown.index(6) < shown.index(1) < shown.index(16)
     stage.save_screenshots("9-sequence-sixteen")
     stage.part("sequence-lecture").click()

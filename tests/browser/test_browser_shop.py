@@ -117,7 +117,7 @@ def test_a_second_try_with_two_replicas_stands_below_the_first(stage):
     add_shop(stage)
     stage.part("first-crash").click()
     stage.part("try-again").click()
-    stage.wait("the crash is repeated", lambda: "No Service" in stage.shown("timeline-step"))
+    stage.wait("the crash is repeated", lambda: "no Service is down" in stage.shown("timeline-step"))
     stage.expect(lambda: last_state_in(stage, "earlier-shop/cart") == ["down"])
     stage.expect(lambda: last_state_in(stage, "shop/cart") == ["partly"])
 

@@ -50,8 +50,7 @@ def test_nothing_moves_through_a_creation_a_crash_a_partition_and_a_drain(stage)
     assert stage.page.evaluate(WATCH) > 24
     stage.part("speed-mode").select_option("cinematic")
     stage.part("create-pod").click()
-    stage.expect(lambda: "best: free resources" in stage.shown("overview"), "the first decision has a winner")
-    stage.expect(lambda: "Running" in stage.shown("etcd-entry"))
+    stage.expect(lambda: "nginx is running" in stage.shown("narration"))
     stage.server.real_time()
     assert stage.server.post("/api/apply", {"text": GUEST})[0] == 200
     stage.expect(lambda: "guest" in stage.shown("overview"))

@@ -53,7 +53,7 @@
 
   svg {
     width: 2em;
-    min-width: 2em;
+    min-width: 0;
     height: 0.9em;
     overflow: visible;
   }
