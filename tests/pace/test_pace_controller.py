@@ -8,7 +8,7 @@ from aetcd.rpc import rpc_pb2
 from orrery.cluster import default_config
 from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.kernel import SECOND
-from orrery.machinery.resources import CONFIGMAPS, PODS
+from orrery.machinery.resources import CONFIGMAPS
 from orrery.run.pace.controller import CATCH_UP, MAX_BEHIND_S, PaceController
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import api, manifests, state
