@@ -12,11 +12,8 @@ import pytest
 from fake_network import use_network
 from fake_runs import FakeRuns, application, browse
 from starlette.requests import HTTPConnection
-from starlette.routing import WebSocketRoute
 from starlette.websockets import WebSocket
 
-from orrery.runner.api import GENERAL_ROUTES
-from orrery.runner.api import ROUTES as RUN_ROUTES
 from orrery.runner.refusals import Refusal
 from orrery.server.branches.branch import BranchUsage
 from orrery.server.branches.connection import RunLost
@@ -28,6 +25,7 @@ from orrery.server.web.access.people import MAX_REQUESTS, MAX_SOCKETS, ClassRole
 from orrery.server.web.access.routes import qr_code
 from orrery.server.web.gateway import Gateway
 from orrery.server.web.kubeconfig import token_for
+from orrery.server.web.openapi.handlers import handlers_of
 from orrery.server.web.routes import ROUTES, Need, page_table, route_of
 
 PUBLIC = "0.0.0.0"
@@ -55,12 +53,7 @@ async def become_participant(classroom: Classroom, client: httpx.AsyncClient, br
 
 
 def test_the_table_has_every_route_and_no_other() -> None:
-    app = application(FakeRuns())
-    found = {f"{method.upper()} {path}" for path, each in app.openapi()["paths"].items() for method in each}
-    found |= {f"WEBSOCKET {route.path}" for route in app.routes if isinstance(route, WebSocketRoute)}
-    found |= {f"{method} /api{path}" for routes in (RUN_ROUTES, GENERAL_ROUTES) for method, path in routes.paths()}
-    found |= {"GET /static/{path}", "GATEWAY kubernetes", "GATEWAY etcd"}
-    assert found == set(ROUTES)
+    assert {*handlers_of(application(FakeRuns())), "GATEWAY kubernetes", "GATEWAY etcd"} == set(ROUTES)
     assert route_of("POST", "/api/new").need is Need.PRESENT and route_of("HEAD", "/api/info").need is Need.LOOK
     assert (Path(__file__).parents[2] / "frontend/src/generated/routes.ts").read_text() == page_table(), "make types"
 

@@ -7,13 +7,14 @@ in its signature, and pydantic checks them:
     def flow(live_run: LiveRun, number: int) -> FlowReply: ...
 
 It returns a record, plain data or a `HttpReply`. A function that waits for the cluster is a coroutine (see `promises`).
-To refuse a request, it raises `Refusal` or a ValueError with a sentence for people.
+To refuse a request, it raises `Refusal` or a ValueError with a sentence for people. Its docstring describes the route
+in /openapi.json (see `orrery.server.web.openapi`).
 """
 
 import inspect
 import logging
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any, NamedTuple, TypeVar, get_args, get_origin, get_type_hints
 from urllib.parse import parse_qs
 
@@ -29,6 +30,13 @@ from orrery.teaching.exercises.shortcuts import ShortcutRefused
 F = TypeVar("F", bound=Callable[..., Any])
 
 log = logging.getLogger("orrery.run")
+
+
+class Signature(NamedTuple):
+    """`parameters` has the type and default of each path and query parameter, and `body` the body's name and model."""
+
+    parameters: dict[str, tuple[Any, Any]]
+    body: tuple[str, type[BaseModel]] | None
 
 
 class Route(NamedTuple):
@@ -56,6 +64,9 @@ class Routes:
 
     def post(self, path: str) -> Callable[[F], F]:
         return self._adding("POST", path)
+
+    def __iter__(self) -> Iterator[Route]:
+        return iter(self._routes)
 
     def paths(self) -> list[tuple[str, str]]:
         """The method and the path of each route."""
@@ -106,23 +117,34 @@ class Routes:
         return add
 
 
-def _route(method: str, path: str, function: Callable[..., Any]) -> Route:
+def signature_of(function: Callable[..., Any], provided: tuple[type, ...]) -> Signature:
+    """Returns what a client sends to a handler. Arguments of the `provided` types do not come from the client."""
     hints = get_type_hints(function, include_extras=True)
-    fields: dict[str, Any] = {}
+    parameters = {}
     body = None
     for name, parameter in inspect.signature(function).parameters.items():
         hint = hints[name]
-        if hint is LiveRun:
-            continue
         if isinstance(hint, type) and issubclass(hint, BaseModel):
-            body = (name, TypeAdapter(hint))
-        else:
-            fields[name] = (hint, ... if parameter.default is parameter.empty else parameter.default)
-    lists = frozenset(name for name, (hint, _) in fields.items() if _is_list(hint))
-    model = create_model("Parameters", __config__=ConfigDict(protected_namespaces=()), **fields)
+            body = (name, hint)
+        elif hint not in provided:
+            parameters[name] = (hint, ... if parameter.default is parameter.empty else parameter.default)
+    return Signature(parameters, body)
+
+
+def parameters_model(parameters: dict[str, Any]) -> type[BaseModel]:
+    """Returns the model that validates the parameters of a `Signature`."""
+    return create_model("Parameters", __config__=ConfigDict(protected_namespaces=()), **parameters)
+
+
+def _route(method: str, path: str, function: Callable[..., Any]) -> Route:
+    hints = get_type_hints(function, include_extras=True)
+    parameters, body = signature_of(function, (LiveRun,))
+    lists = frozenset(name for name, (hint, _) in parameters.items() if _is_list(hint))
     pattern = re.compile(re.sub(r"\{(\w+)\}", r"(?P<\1>[^/]+)", path))
-    return Route(method, path, pattern, function, model, lists, body, TypeAdapter(hints.get("return", Any)),
-                 LiveRun in hints.values())
+    return Route(
+        method, path, pattern, function, parameters_model(parameters), lists, body and (body[0], TypeAdapter(body[1])),
+        TypeAdapter(hints.get("return", Any)), LiveRun in hints.values(),
+    )
 
 
 def _is_list(hint: Any) -> bool:

@@ -19,6 +19,7 @@ from orrery.records.actions import (
 )
 from orrery.records.texts import localize
 from orrery.runner import outside_clock
+from orrery.runner.contents import returns
 from orrery.runner.demo import add_shop
 from orrery.runner.live_run import ANSWER_S, LiveRun
 from orrery.runner.pasted_documents import read_before, read_objects
@@ -37,7 +38,11 @@ routes = Routes()
 
 @routes.post("/fault")
 def fault(request: FaultRequest, live_run: LiveRun) -> Accepted:
-    """Breaks or repairs something."""
+    """Injects a fault, or repairs one.
+
+    Put the arguments next to the name, as in `{"fault": "crash-host", "host": "worker-1"}`. GET /api/faults lists all
+    faults and their arguments.
+    """
     if live_run.player is not None:
         live_run.player.interrupt()
     try:
@@ -70,27 +75,53 @@ def repeat(request: RepeatRequest, live_run: LiveRun) -> Accepted:
 
 
 @routes.post("/apply")
+@returns(ApplyReply)
 async def apply(request: ApplyRequest, live_run: LiveRun) -> HttpReply:
-    """Applies objects. Without results if the cluster does not answer in time."""
+    """Applies objects, as `kubectl apply` does.
+
+    It waits up to 20 seconds for the cluster. If `results` is empty, `message` says why.
+
+    202: The clock is paused. The action takes effect when the run resumes.
+    """
     documents = read_objects(request.text)
     outside_clock.note_content(live_run, request.text)
     return await _results(live_run, live_run.actions.apply(documents, read_before(request.before, documents)))
 
 
 @routes.post("/shop")
+@returns(ApplyReply)
 async def shop(live_run: LiveRun) -> HttpReply:
-    """Applies the demo shop."""
+    """Applies the demo shop.
+
+    It waits up to 20 seconds for the cluster. If `results` is empty, `message` says why.
+
+    202: The clock is paused. The action takes effect when the run resumes.
+    """
     return await _results(live_run, add_shop(live_run))
 
 
 @routes.post("/scale")
+@returns(ApplyReply)
 async def scale(request: ScaleRequest, live_run: LiveRun) -> HttpReply:
+    """Sets the number of a Deployment's replicas.
+
+    It waits up to 20 seconds for the cluster. If `results` is empty, `message` says why.
+
+    202: The clock is paused. The action takes effect when the run resumes.
+    """
     flow = live_run.actions.scale(request.namespace, request.name, request.replicas)
     return await _results(live_run, flow)
 
 
 @routes.post("/delete")
+@returns(ApplyReply)
 async def delete(request: DeleteRequest, live_run: LiveRun) -> HttpReply:
+    """Deletes an object.
+
+    It waits up to 20 seconds for the cluster. If `results` is empty, `message` says why.
+
+    202: The clock is paused. The action takes effect when the run resumes.
+    """
     flow = live_run.actions.delete(request.resource, request.namespace, request.name)
     return await _results(live_run, flow)
 

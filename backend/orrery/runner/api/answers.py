@@ -2,14 +2,15 @@
 
 from collections.abc import Iterable, Iterator
 from time import monotonic
-from typing import TypeVar
+from typing import Any, TypeVar
 from weakref import WeakKeyDictionary
 
 import orjson
 
 from orrery.kernel import localized
-from orrery.records.saved import AnswersRequest, DetailsRequest
+from orrery.records.saved import AnswersRequest, DetailsReply, DetailsRequest
 from orrery.runner.api.details import Detail, DetailCollector, answer_at
+from orrery.runner.contents import returns
 from orrery.runner.live_run import LiveRun
 from orrery.runner.recording_files import RecordedChapter, chapters_in
 from orrery.runner.refusals import HttpReply
@@ -30,14 +31,24 @@ _collecting = WeakKeyDictionary()
 
 
 @routes.post("/answers")
+@returns(list[tuple[int, Any]])
 def answers(live_run: LiveRun, asked: AnswersRequest) -> HttpReply:
+    """Answers many GET requests about events, flows, stories, objects, logs, charts and pictures at once.
+
+    Leave `/api` out of the paths. The response has a status and a body for as many of them as the run had time for,
+    which may be none. Ask again for the rest.
+    """
     replies = _for_a_while(live_run, (answer_at(live_run, address) for address in asked.paths))
     return HttpReply(b"[%b]" % b",".join(b"[%d,%b]" % (reply.status, reply.body) for reply in replies))
 
 
 @routes.post("/details")
+@returns(DetailsReply | None)
 def details(live_run: LiveRun, asked: DetailsRequest) -> HttpReply:
-    """A `DetailsReply`."""
+    """Collects, part by part, the answers that the page needs to show a recording without its run.
+
+    The response is null after a cancellation.
+    """
     known = _collecting.setdefault(live_run, {})
     if asked.action == "begin":
         collector = DetailCollector(live_run, asked.from_ns, asked.to_ns, is_thorough=True)

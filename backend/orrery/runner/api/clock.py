@@ -31,14 +31,17 @@ class ClockReading(Model):
 
 @routes.post("/control")
 def control(request: ControlRequest, live_run: LiveRun) -> Pace:
-    """Plays, pauses, steps, skips, or changes the pace."""
+    """Plays, pauses, steps or skips the run, or changes its pace."""
     live_run.control(request)
     return live_run.pace_view()
 
 
 @routes.post("/clock")
 def move_clock(request: ClockRequest, live_run: LiveRun) -> ClockReading:
-    """Lets tests decide how time passes, so that their results do not depend on the machine's speed."""
+    """Holds or advances the run's clock, for Orrery's own tests.
+
+    Unlike the other routes, this one may change in a later release.
+    """
     kernel, batches = live_run.kernel, live_run.batches
     if request.held:
         live_run.clock.advance(0)
@@ -59,5 +62,5 @@ def move_clock(request: ClockRequest, live_run: LiveRun) -> ClockReading:
 
 @routes.get("/info")
 def info(live_run: LiveRun) -> RunInfo:
-    """The run's seed, cluster and digest."""
+    """Returns the run's seed, cluster and digest."""
     return live_run.info()

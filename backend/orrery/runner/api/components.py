@@ -8,6 +8,7 @@ from orrery.images.addons.exposition import joined
 from orrery.kernel import localized
 from orrery.machinery.serving.metrics import TEXT_TYPE, written
 from orrery.node.kubelet.kubelet import Kubelet
+from orrery.runner.contents import returns
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import HttpReply, Refusal
 from orrery.runner.routes import Routes
@@ -67,7 +68,10 @@ def _targets(live_run: LiveRun) -> Iterator[_Target]:
 
 @routes.get("/components")
 def components(live_run: LiveRun) -> list[dict[str, str]]:
-    """Every process that has metrics, whether it runs or not. Those in Pods also name their ``job`` and ``pod``."""
+    """Lists the components that have metrics, whether they are running or not.
+
+    Each has a `host` and a `name`. Those in Pods also have a `job` and a `pod`.
+    """
     return [
         {"host": one.host, "name": one.name, **({"job": one.job, "pod": one.pod} if one.pod else {})}
         for one in _targets(live_run) if not one.page
@@ -75,15 +79,23 @@ def components(live_run: LiveRun) -> list[dict[str, str]]:
 
 
 @routes.get("/components/metrics")
+@returns(media_type=TEXT_TYPE)
 def all_metrics(live_run: LiveRun) -> HttpReply:
-    """The metrics of all running components in one page; the labels say whose they are."""
+    """Returns the metrics of all running components in Prometheus' text format."""
     pages = ((one.labels, one.read()) for one in _targets(live_run) if one.read is not None)
     return HttpReply(joined(pages).encode(), TEXT_TYPE)
 
 
 @routes.get("/components/{host}/{name}/metrics")
+@returns(media_type=TEXT_TYPE)
 def metrics(host: str, name: str, live_run: LiveRun, page: Literal["", "cadvisor"] = "") -> HttpReply:
-    """The page ``/metrics`` of a component, or ``/metrics/cadvisor`` of a kubelet."""
+    """Returns one component's metrics in Prometheus' text format.
+
+    `host`: The component's host, from GET /api/components.
+    `name`: The component's name.
+    `page`: "cadvisor" selects the metrics of a kubelet's containers.
+    404: No such component is serving metrics.
+    """
     for one in _targets(live_run):
         if (one.host, one.name, one.page) == (host, name, page) and one.read is not None:
             return HttpReply(one.read().encode(), TEXT_TYPE)

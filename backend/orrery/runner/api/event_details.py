@@ -18,7 +18,13 @@ routes = Routes()
 
 @routes.get("/event/{number}")
 def event(number: int, live_run: LiveRun, near: Annotated[int | None, Field(ge=0)] = None) -> EventView:
-    """One trace event: why it happened and what it caused. `near`: only so many causes, and their origin."""
+    """Returns a trace event with its causes and effects.
+
+    `number`: The event's number.
+    `near`: Only this many of the nearest causes, and their origin.
+    403: This belongs to an exercise's setup, which is still hidden.
+    404: The event is no longer in the recording, or has not happened yet.
+    """
     found = live_run.history.explain(number, near)
     if found is None:
         missing = localized(
@@ -37,7 +43,12 @@ def event(number: int, live_run: LiveRun, near: Annotated[int | None, Field(ge=0
 
 @routes.get("/flow/{number}")
 def flow(number: int, live_run: LiveRun) -> FlowReply:
-    """A flow and its steps in order."""
+    """Returns a flow and its steps in order.
+
+    `number`: The flow's number, which an action or a fault returns.
+    403: This belongs to an exercise's setup, which is still hidden.
+    404: The flow is no longer in the recording, or has not started yet.
+    """
     need_shown_flow(live_run, number)
     events = live_run.history.flow_events(number)
     record = live_run.projections.flows.record(number) or flow_from_events(events)

@@ -26,8 +26,22 @@ def events(
     to_ns: Number = None, quiet: bool = False, before: Number = None, after: Number = None, at_ns: Number = None,
     limit: Annotated[int, Field(ge=1, le=MAX_ROWS)] = 200,
 ) -> EventPage:
-    """The matching events before or after an event's number, at an instant, or the newest. `object` is a name or an
-    object's id."""
+    """Returns a page of trace events, by default the newest ones.
+
+    `protocol`: Only messages of these protocols, such as "raft".
+    `type`: Only events of these types.
+    `component`: Only events of this host or component, such as "cp-1/etcd".
+    `object`: Only events about the object with this name or id.
+    `flow`: Only events of this flow.
+    `text`: Only events that contain this text.
+    `from_ns`: Only events from this instant on.
+    `to_ns`: Only events up to this instant.
+    `quiet`: Whether to include background events, such as heartbeats.
+    `before`: Only those before this event number.
+    `after`: Only those after this event number.
+    `at_ns`: Only those before this instant.
+    `limit`: The largest number of rows.
+    """
     wanted = EventFilter(
         protocols=tuple(protocol), types=tuple(type), component=component, name=_name(object), flow=flow,
         text=text.strip(), from_ns=max(from_ns, shown_from_ns(live_run)), to_ns=to_ns, quiet=quiet,

@@ -22,6 +22,7 @@ from orrery.kernel.localized import error_message
 from orrery.machinery.objects import name_of
 from orrery.records.scheduling import ExplainedPod, ExplainReply
 from orrery.run.facts.scheduling.decisions import explained_pod
+from orrery.runner.contents import returns
 from orrery.runner.refusals import HttpReply, Refusal
 from orrery.runner.routes import Routes
 from orrery.scheduler.explainer.cluster import ObjectError, read_cluster
@@ -57,8 +58,16 @@ routes = Routes()
 
 
 @routes.post("/explain")
+@returns(ExplainReply)
 def explain(request: ExplainRequest) -> HttpReply:
-    """Decides every Pod without a node among the objects."""
+    """Explains where the scheduler would place each unscheduled Pod among the given objects.
+
+    `objects` is YAML or JSON, as kubectl prints it. `config` is an optional KubeSchedulerConfiguration. No run is read
+    or changed.
+
+    413: There are too many objects.
+    503: Too many requests are waiting.
+    """
     begun_s = time.monotonic()
     profiles = _profiles(request)
     try:

@@ -30,7 +30,17 @@ def logs(
     text: Annotated[str, Field(max_length=200)] = "", states: bool = True, before: Number = None,
     after: Number = None, at_ns: Number = None, limit: Annotated[int, Field(ge=1, le=MAX_ROWS)] = 200,
 ) -> LogPage:
-    """Lines of one component, or of all, from `level` on; `states`: with changes of state between them."""
+    """Returns a page of the components' log lines, by default the newest ones.
+
+    `component`: Only lines of this component, such as "cp-1/etcd".
+    `level`: The lowest level: debug, info, warning, error or fatal.
+    `text`: Only lines that contain this text.
+    `states`: Whether to include changes of the components' state.
+    `before`: Only those before this event number.
+    `after`: Only those after this event number.
+    `at_ns`: Only those before this instant.
+    `limit`: The largest number of rows.
+    """
     journal = live_run.projections.logs
     last = live_run.history.last
     forwards = after is not None

@@ -14,7 +14,10 @@ routes = Routes()
 
 @routes.get("/raft/losses")
 def losses() -> list[ClusterLosses]:
-    """How many failures each size survives. The result never changes."""
+    """Returns how many failures an etcd cluster of each size survives.
+
+    503: Too many requests are waiting.
+    """
     known = []
     for members in SIZES:
         losing = LossExperiment(members)

@@ -26,7 +26,7 @@ routes = Routes()
 
 @routes.get("/manifest")
 def manifest(live_run: LiveRun, at_ns: Annotated[int | None, Field(ge=0)] = None) -> ManifestReply:
-    """The objects that scheduling depends on as they were stored at an instant (left out: now), as YAML."""
+    """Returns the objects that scheduling depends on as YAML, for POST /api/explain."""
     inventory = Inventory(live_run.kernel, live_run.projections.object_versions)
     at = shown_instant(live_run, at_ns)
     found = {kind: [resource for resource in RESOURCES if resource.kind == kind] for kind in KINDS}

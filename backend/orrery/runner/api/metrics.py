@@ -19,6 +19,11 @@ def metrics(
     to_ns: Annotated[int | None, Field(ge=0)] = None,
     points: Annotated[int, Field(ge=10, le=1_000)] = 300,
 ) -> MetricsReply:
-    """Every series from `from_ns` to `to_ns` (default: now), in about `points` steps at most."""
+    """Returns the time series of the page's charts.
+
+    `from_ns`: The start of the period.
+    `to_ns`: The end of the period. The default is now.
+    `points`: Roughly the largest number of points in a series.
+    """
     from_ns = max(from_ns, shown_from_ns(live_run))
     return live_run.projections.metrics.between(from_ns, live_run.kernel.now_ns if to_ns is None else to_ns, points)

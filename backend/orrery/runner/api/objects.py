@@ -60,8 +60,15 @@ def objects(
     live_run: LiveRun, at_ns: Instant = None, resource: Text = "", namespace: Text = "", search: Text = "",
     labels: Text = "", limit: Annotated[int, Field(ge=1, le=MAX_ROWS)] = MAX_ROWS,
 ) -> ObjectList:
-    """The objects at an instant (default: now). `labels` is a label selector as in kubectl. Above the limit, Events
-    are left out first, then healthy objects."""
+    """Lists the cluster's objects with their health.
+
+    `resource`: Only objects of this kind, such as "pods".
+    `namespace`: Only objects in this namespace.
+    `search`: Words that must all occur in the name, kind or labels.
+    `labels`: A label selector, as in kubectl.
+    `limit`: The largest number of rows. Events are left out first, then healthy objects.
+    404: There is no such resource.
+    """
     inventory = inventory_of(live_run)
     at = shown_instant(live_run, at_ns)
     if resource and inventory.find(resource) is None:
@@ -83,7 +90,15 @@ def object_(
     live_run: LiveRun, resource: Text, name: Text, namespace: Text = "", at_ns: Instant = None,
     revision: Annotated[int | None, Field(ge=1)] = None,
 ) -> ObjectReply:
-    """An object at an instant or in a version (default: now)."""
+    """Returns an object with its status, its Events and its related objects.
+
+    `resource`: The plural name of its kind, such as "pods".
+    `name`: The object's name.
+    `namespace`: Its namespace, if it has one.
+    `revision`: A version from GET /api/object/history, instead of an instant.
+    403: This belongs to an exercise's setup, which is still hidden.
+    404: The resource, the object or the version does not exist.
+    """
     inventory = inventory_of(live_run)
     past = _past(inventory, resource, namespace, name)
     at = shown_instant(live_run, at_ns)
@@ -116,7 +131,17 @@ def pod_logs(
     live_run: LiveRun, resource: Text, name: Text, namespace: Text = "default", container: Text = "",
     previous: bool = False, search: Text = "", at_ns: Instant = None,
 ) -> PodLogs:
-    """What `kubectl logs` would print for a Pod or for all Pods of a workload. The run is only read."""
+    """Returns what `kubectl logs` would print for a Pod, or for all Pods of a workload.
+
+    `resource`: The plural name of its kind, such as "pods".
+    `name`: The object's name.
+    `namespace`: Its namespace, if it has one.
+    `container`: Only the lines of this container.
+    `previous`: Whether to read the logs from before the last restart.
+    `search`: Only lines that contain this text.
+    403: The exercise has not unlocked the pictures.
+    404: Objects of this kind have no logs.
+    """
     need_aid(live_run, "pictures")
     inventory = inventory_of(live_run)
     kind = inventory.find(resource)
@@ -135,7 +160,15 @@ def history(
     live_run: LiveRun, resource: Text, name: Text, namespace: Text = "",
     before: Annotated[int | None, Field(ge=1)] = None, limit: Annotated[int, Field(ge=1, le=200)] = 60,
 ) -> ObjectHistory:
-    """The recorded versions of an object, the newest first."""
+    """Lists the recorded versions of an object, newest first.
+
+    `resource`: The plural name of its kind, such as "pods".
+    `name`: The object's name.
+    `namespace`: Its namespace, if it has one.
+    `before`: Only versions before this revision.
+    `limit`: The largest number of versions.
+    404: The resource or the object does not exist.
+    """
     inventory = inventory_of(live_run)
     past = _past(inventory, resource, namespace, name)
     versions, more = inventory.versions(past, before, limit)
@@ -149,7 +182,7 @@ def history(
 
 @routes.post("/try")
 async def try_(request: TryRequest, live_run: LiveRun) -> TryReply:
-    """What an apply would change: a dry run at the API server, which stores nothing."""
+    """Returns what POST /api/apply would change, without storing anything."""
     documents = read_objects(request.text)
     before = read_before(request.before, documents)
     results = await try_documents(live_run, documents, inventory_of(live_run), request.revision, before)

@@ -21,7 +21,10 @@ routes = Routes()
 
 @routes.get("/pictures")
 def pictures(live_run: LiveRun, name: str = "") -> list[PictureView]:
-    """All pictures; the one called `name` with its subjects."""
+    """Lists the pictures that GET /api/picture can draw.
+
+    `name`: The picture whose subjects are listed too.
+    """
     return [_view(live_run, found, topic.title, found == name) for topic in TOPICS for found in topic.pictures]
 
 
@@ -36,7 +39,13 @@ def _view(live_run: LiveRun, name: str, topic: str, with_subjects: bool) -> Pict
 
 @routes.get("/picture")
 def picture(live_run: LiveRun, name: str, subjects: Annotated[str, Field(max_length=2_000)] = "") -> Figure:
-    """A picture of the cluster as it is now. `subjects` are separated by spaces."""
+    """Draws a picture of the cluster as it is now.
+
+    `name`: The picture's name, from GET /api/pictures.
+    `subjects`: The ids of the things to draw, separated by spaces.
+    403: The exercise has not unlocked the pictures.
+    404: There is no such picture, or it has nothing to draw.
+    """
     need_aid(live_run, "pictures")
     if name == STORY:
         need_aid(live_run, "why")

@@ -83,7 +83,7 @@ routes = Routes()
 
 @routes.get("/rights/subjects")
 def subjects(live_run: LiveRun) -> list[Subject]:
-    """Everybody whom a binding or a policy of ABAC names, all ServiceAccounts, and the kubelets of all Nodes."""
+    """Lists the users and groups in bindings and ABAC policies, all ServiceAccounts, and all kubelets."""
     policy = StoredPolicy(live_run.projections.objects)
     found: dict[tuple[str, str, str], list[str]] = {}
     for account in policy.listed(SERVICEACCOUNTS):
@@ -105,7 +105,12 @@ def subjects(live_run: LiveRun) -> list[Subject]:
 
 @routes.get("/rights")
 def rights(live_run: LiveRun, user: str = "", groups: str = "", namespace: str = "") -> list[GrantedRule]:
-    """All that somebody may do in a namespace, or in the whole cluster. `groups`: separated by commas."""
+    """Lists everything that a user may do.
+
+    `user`: The user's name.
+    `groups`: The user's groups, separated by commas.
+    `namespace`: The namespace to look at. The default is the whole cluster.
+    """
     policy, who = StoredPolicy(live_run.projections.objects), _user(user, groups)
     configs = _configs(live_run)
     hosts_of: dict[GrantedRule, dict[str, None]] = {}
@@ -142,7 +147,19 @@ def question(
     live_run: LiveRun, verb: str, resource: str = "", user: str = "", groups: str = "", subresource: str = "",
     namespace: str = "", name: str = "",
 ) -> AccessAnswer:
-    """Whether the API servers' authorizers allow this now, and why or why not. A webhook is not asked."""
+    """Says whether the API servers' authorizers would allow a request, and why.
+
+    Authorization webhooks are not called.
+
+    `verb`: A verb, such as "get".
+    `resource`: A resource, such as "pods", or a path, such as "/metrics".
+    `user`: The user's name.
+    `groups`: The user's groups, separated by commas.
+    `subresource`: A subresource, such as "log".
+    `namespace`: The object's namespace.
+    `name`: The object's name.
+    404: There is no such resource.
+    """
     if resource.startswith("/"):
         info = RequestInfo(METHODS.get(verb, verb).lower(), resource.partition("?")[0])
     else:
@@ -181,7 +198,14 @@ def _configs(live_run: LiveRun) -> dict[str, AccessConfig]:
 
 @routes.get("/rights/body")
 def body(live_run: LiveRun, verb: str, resource: str, namespace: str = "", name: str = "") -> RequestBody:
-    """An object that can be sent at once: for an update the stored one, otherwise a small example."""
+    """Suggests a body for POST /api/request: the stored object for an update, otherwise a small example.
+
+    `verb`: A verb, such as "create".
+    `resource`: A resource, such as "pods".
+    `namespace`: The object's namespace.
+    `name`: The object's name.
+    404: There is no such resource.
+    """
     kind = _kind(live_run, resource)
     stored = live_run.projections.objects.get(kind, namespace if kind.namespaced else "", name)
     if verb == "update" and stored is not None:
@@ -191,7 +215,10 @@ def body(live_run: LiveRun, verb: str, resource: str, namespace: str = "", name:
 
 @routes.post("/request")
 async def request(asked: ComposedRequest, live_run: LiveRun) -> ComposedReply:
-    """Sends a request as somebody, and waits for the answer."""
+    """Sends a request to the API server as any user, and waits up to 20 seconds for the response.
+
+    404: There is no such resource.
+    """
     path = _path(live_run, asked)
     body = orjson.dumps(read_document(asked.body)) if asked.body.strip() else b""
     headers = {"content-type": PATCH if asked.verb == "patch" else "application/json"}

@@ -2,7 +2,8 @@
 
 from orrery.records.flows import Mark
 from orrery.records.time import RunLink
-from orrery.run.documents import MAX_LINK, document_of, to_code, to_text
+from orrery.run.documents import MAX_LINK, RunDocument, document_of, to_code, to_text
+from orrery.runner.contents import returns
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import HttpReply
 from orrery.runner.routes import Routes
@@ -12,13 +13,13 @@ routes = Routes()
 
 @routes.get("/marks")
 def marks(live_run: LiveRun) -> tuple[Mark, ...]:
-    """The marks on the timeline so far."""
+    """Lists the marks on the run's timeline."""
     return tuple(live_run.store.marks)
 
 
 @routes.get("/run")
 def link(live_run: LiveRun) -> RunLink:
-    """The run so far, as the code for a link."""
+    """Returns the run so far as the code for a link."""
     document = document_of(live_run.kernel, live_run.config)
     code = to_code(document)
     return RunLink(
@@ -28,8 +29,9 @@ def link(live_run: LiveRun) -> RunLink:
 
 
 @routes.get("/run/file")
+@returns(RunDocument)
 def file(live_run: LiveRun) -> HttpReply:
-    """The run so far, as a file."""
+    """Downloads the run so far as a run file."""
     name = f"orrery-seed-{live_run.seed}.json"
     text = to_text(document_of(live_run.kernel, live_run.config, name=live_run.settings.name))
     return HttpReply(text.encode(), headers={"content-disposition": f'attachment; filename="{name}"'})

@@ -21,26 +21,28 @@ routes = Routes()
 
 @routes.post("/scene/next")
 def go_on(live_run: LiveRun) -> Pace:
-    """Goes on to the next caption, if a scene waits for the presenter."""
+    """Continues to the next caption if a scene is waiting for the presenter."""
     return _tell(live_run, ScenePlayer.next)
 
 
 @routes.post("/scene/hurry")
 def hurry(live_run: LiveRun) -> Pace:
-    """Plays the rest of the current step as fast as possible."""
+    """Plays the rest of the scene's current step as fast as possible."""
     return _tell(live_run, ScenePlayer.hurry)
 
 
 @routes.post("/scene/stop")
 def stop(live_run: LiveRun) -> Pace:
-    """Ends the scene, if one plays, removes what it created and repairs what it broke."""
+    """Ends the current scene, removes what it created, and repairs what it broke."""
     return _tell(live_run, ScenePlayer.stop)
 
 
 @routes.post("/scene/rehearse")
 def rehearse(live_run: LiveRun) -> Rehearsal:
-    """Plays a part of a presented scene, up to its last caption. It runs as fast as it can, and its recording
-    plays at the normal pace."""
+    """Plays the next part of a presented scene as fast as possible.
+
+    Repeat the request until `is_over` is true. The recording plays back at the normal pace.
+    """
     player, until_s = live_run.player, monotonic() + REHEARSING_S
     if player is None:
         raise ValueError(localized("no scene is playing", "재생 중인 장면이 없습니다."))
@@ -58,6 +60,10 @@ def rehearse(live_run: LiveRun) -> Rehearsal:
 
 @routes.post("/record")
 def record(live_run: LiveRun, asked: RecordRequest) -> RecordedLesson:
+    """Returns the text of a lesson that repeats what was done in this run.
+
+    403: This belongs to an exercise's setup, which is still hidden.
+    """
     need_shown(live_run, 0)  # a lesson begins with all earlier actions
     return RecordedLesson(text=lesson_text(live_run, asked))
 

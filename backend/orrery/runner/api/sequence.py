@@ -20,7 +20,13 @@ known: WeakKeyDictionary[LiveRun, Sequences] = WeakKeyDictionary()
 
 @routes.get("/sequence/{flow}")
 def sequence(flow: int, live_run: LiveRun, after: Annotated[int, Field(ge=0)] = 0) -> SequenceReply:
-    """The steps of a flow after an event (0: all)."""
+    """Returns a flow as a sequence diagram.
+
+    `flow`: The flow's number, which an action or a fault returns.
+    `after`: Only the steps after this event.
+    403: This belongs to an exercise's setup, which is still hidden.
+    404: The flow is no longer in the recording, or has not started yet.
+    """
     need_shown_flow(live_run, flow)
     sequences = known.get(live_run)
     if sequences is None:

@@ -20,7 +20,12 @@ routes = Routes()
 
 @routes.get("/story/flow/{number}")
 def story_of_flow(number: int, live_run: LiveRun, at_ns: Instant = None) -> Story:
-    """The story of a flow, up to an instant or up to now."""
+    """Returns the story of a flow: who did what, and when.
+
+    `number`: The flow's number, which an action or a fault returns.
+    403: The exercise has not unlocked *Why?*.
+    404: The flow is no longer in the recording, or has not started yet.
+    """
     need_aid(live_run, "why")
     story = flow_story(live_run.projections.causal.log, live_run.history, number, _instant(live_run, at_ns))
     if story is None:
@@ -30,8 +35,12 @@ def story_of_flow(number: int, live_run: LiveRun, at_ns: Instant = None) -> Stor
 
 @routes.get("/story/why")
 def why(live_run: LiveRun, subject: Annotated[str, Field(max_length=600)], at_ns: Instant = None) -> Story:
-    """Why a thing is as it is, at an instant or now. `subject` is "pod:UID", "host:NAME", "object:ID" or
-    "downtime:NUMBER"."""
+    """Explains why a Pod, a host, an object or a downtime is in its current state.
+
+    `subject`: "pod:UID", "host:NAME", "object:ID" or "downtime:NUMBER".
+    403: The exercise has not unlocked *Why?*.
+    404: Nothing is known about the subject at that instant.
+    """
     need_aid(live_run, "why")
     story = live_run.projections.why_at(_instant(live_run, at_ns)).about(subject)
     if story is None:
@@ -44,7 +53,13 @@ def why(live_run: LiveRun, subject: Annotated[str, Field(max_length=600)], at_ns
 
 @routes.get("/story/messages")
 def messages(live_run: LiveRun, event: int, after: int = 0) -> list[EventBrief]:
-    """The messages of a line of a story, oldest first."""
+    """Lists the messages behind one line of a story, oldest first.
+
+    `event`: The line's field of the same name.
+    `after`: The line's field of the same name.
+    403: The exercise has not unlocked *Why?*.
+    404: The messages are no longer in the recording.
+    """
     need_aid(live_run, "why")
     found = messages_of(live_run.history, event, after)
     if found is None:

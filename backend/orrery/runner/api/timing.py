@@ -9,7 +9,7 @@ routes = Routes()
 
 @routes.post("/raft/timing")
 def timing(request: TimingRequest, live_run: LiveRun) -> Accepted:
-    """Sets them for one member, or for all members."""
+    """Sets the heartbeat interval and the election timeout of one etcd member, or of all."""
     flow = live_run.raft_timing.change(request.heartbeat_ms, request.election_ms, request.component)
     live_run.poke()
     return Accepted(flow=flow)

@@ -4,13 +4,17 @@
 """
 
 from collections.abc import Awaitable, Callable
+from functools import partial
+from typing import Any
 
 from fastapi import APIRouter, FastAPI, Request, Response, WebSocket
 from fastapi.responses import PlainTextResponse
 from starlette.exceptions import HTTPException
 
 from orrery import __version__
-from orrery.runner.refusals import Refusal
+from orrery.records.frames import Hello, PageVisibility, ServerFrame
+from orrery.runner.contents import reads, returns
+from orrery.runner.refusals import TEXT, Refusal
 from orrery.server.branches.branch import MAIN
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.classroom.lesson_service import LessonService
@@ -44,7 +48,7 @@ from orrery.server.web.api import (
 )
 from orrery.server.web.api.forwarding import ask_run, branch_of
 from orrery.server.web.errors import add_error_answers
-from orrery.server.web.terminals import REFUSED, Terminals, close_reason
+from orrery.server.web.terminals import REFUSED, TerminalOptions, Terminals, close_reason
 from orrery.server.web.viewers import Viewers
 
 MAX_VIEWERS = 500
@@ -95,17 +99,25 @@ def create_api(
 
     @app.get("/healthz")
     async def healthz() -> dict[str, str]:
+        """Says that the server is up."""
         return {"status": "ok"}
 
     @app.get("/metrics")
+    @returns(media_type=TEXT)
     async def metrics(request: Request, branch: str = "") -> Response:
-        """The metrics of all components, at the path that Prometheus asks by default."""
+        """Returns the same as GET /api/components/metrics, at Prometheus' default path."""
         return await ask_run(branch_of(manager, branch), request, "components/metrics", b"")
 
     @app.get("/api/kubeconfig", response_class=PlainTextResponse)
+    @returns(media_type=TEXT)
     async def kubeconfig_(request: Request, branch: str = "") -> str:
-        """The kubeconfig for real clients of a branch; without one, of the branch that they use now. That of an
-        attempt leads to the one that its student has opened last."""
+        """Returns a kubeconfig for kubectl and other real clients.
+
+        The kubeconfig of an exercise always leads to the attempt that its student opened last.
+
+        `branch`: The id of a branch. Without it, the kubeconfig leads to the branch that real clients are attached to.
+        404: The Kubernetes port is turned off.
+        """
         name = proxy.name if (proxy := proxy_of(request)) else host_in(request.headers["host"])
         attempt = exercise_service.branches.attempt_in(branch_of(manager, branch)) if branch else None
         text = kubeconfig(name, branch if attempt is None else alias_of(attempt.key.student))
@@ -116,7 +128,7 @@ def create_api(
     _add_sockets(app, guard, viewers, terminals)
     if first is not None:
         app.include_router(first)
-    api = APIRouter(prefix="/api")
+    api = app.state.api = APIRouter(prefix="/api")
     access_routes.add(api, manager, guard, viewers)
     lesson_routes.add(api, manager, lessons, viewers, voters)
     class_list.add(api, lessons, exercise_service, ExamService(manager, exercise_service), people)
@@ -137,7 +149,7 @@ def create_api(
 
 
 def _add_sockets(app: FastAPI, guard: Guard, viewers: Viewers, terminals: Terminals) -> None:
-    async def admit(socket: WebSocket, serve: Callable[[WebSocket, Person], Awaitable[None]]) -> None:
+    async def admit(socket: WebSocket, language: str, serve: Callable[[WebSocket, Person], Awaitable[None]]) -> None:
         try:
             person = guard.check_socket(socket)
         except Refusal as error:
@@ -145,7 +157,7 @@ def _add_sockets(app: FastAPI, guard: Guard, viewers: Viewers, terminals: Termin
                 await socket.close(1008, "this page does not belong to this server")
                 return
             await socket.accept()
-            await socket.close(REFUSED, close_reason(error, socket.query_params.get("lang", "en")))
+            await socket.close(REFUSED, close_reason(error, language))
             return
         await socket.accept()
         person.sockets += 1
@@ -155,9 +167,37 @@ def _add_sockets(app: FastAPI, guard: Guard, viewers: Viewers, terminals: Termin
             person.sockets -= 1
 
     @app.websocket("/ws")
-    async def websocket(socket: WebSocket) -> None:
-        await admit(socket, viewers.serve)
+    @reads(Hello | PageVisibility)
+    @returns(ServerFrame)
+    async def websocket(socket: WebSocket, lang: str = "en") -> None:
+        """Streams a run: first a snapshot of all records, then batches of changes.
+
+        Frames are JSON. Send `{"type": "hello"}` within 10 seconds, with a `branch` unless you want the main one. To
+        continue after a lost connection, add the `run` id and the last `seq` that you received. A client that falls
+        behind gets a new snapshot.
+
+        `lang`: The language of the reason in a close frame: "en" or "ko".
+        """
+        await admit(socket, lang, viewers.serve)
 
     @app.websocket("/ws/terminal")
-    async def terminal(socket: WebSocket) -> None:
-        await admit(socket, terminals.serve)
+    @reads(dict[str, Any])
+    @returns(dict[str, Any])
+    async def terminal(
+        socket: WebSocket, branch: str = "", lang: str = "en", host: str = "", downloads: str | None = None,
+        screens: str | None = None,
+    ) -> None:
+        """Opens a session of the page's terminal.
+
+        Frames are JSON. Send `{"type": "line", "text": "kubectl get nodes"}` to run a command, and `{"type":
+        "interrupt"}` for Ctrl-C. The server sends `{"type": "output", "text": ...}`, and a frame of the type "prompt"
+        when it waits for a line. The type "moved" means that a new session has begun in another run. Other types serve
+        the page's editor and completion.
+
+        `lang`: The language of Orrery's own messages: "en" or "ko".
+        `host`: The simulated machine on which the session starts.
+        `downloads`: If present, the server may ask the client to download a URL.
+        `screens`: If present, less and watch send their output in frames of the type "screen".
+        """
+        options = TerminalOptions(branch, lang, host, downloads is not None, screens is not None)
+        await admit(socket, lang, partial(terminals.serve, options))

@@ -44,6 +44,12 @@ def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: 
 
     @api.post("/browser/task")
     async def task(asked: BrowserTaskRequest, request: Request) -> BrowserTask:
+        """Returns an exercise for a student's browser to run.
+
+        The server must have been started with `--in-browser`.
+
+        403: The presenter's clusters run on the server, or the student has not entered a personal code.
+        """
         people.check_code(person_of(request))
         found = await attempts.task(AttemptKey(student_of(request), asked.exercise), asked.holder)
         people.enrol(person_of(request))
@@ -51,6 +57,13 @@ def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: 
 
     @api.post("/browser/report")
     async def report(asked: AttemptReportRequest, request: Request) -> None:
+        """Stores an attempt at an exercise that runs in a student's browser.
+
+        The server must have been started with `--in-browser`.
+
+        403: The presenter's clusters run on the server, or the student has not entered a personal code.
+        409: The attempt continues on another device.
+        """
         if not person_of(request).is_student:  # work that was begun before the class list is not lost
             people.check_code(person_of(request))
         await attempts.keep(student_of(request), asked)
@@ -58,7 +71,13 @@ def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: 
 
     @api.post("/browser/branch")
     async def own_branch(asked: JoinRequest, request: Request, branch: str = "", fork: bool = False) -> BrowserBranch:
-        """`fork`: the name is only that of the branch."""
+        """Returns a run up to an instant, so that a student's browser can continue it.
+
+        The server must have been started with `--in-browser`.
+
+        `fork`: Whether the name in the body is only the branch's, and not the student's too.
+        403: The presenter's clusters run on the server.
+        """
         student_of(request)
         if run := await read_step_run(asked.run, asked.t_ns, asked.name):
             text = to_text(run)
@@ -72,6 +91,7 @@ def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: 
 
     @api.post("/roster/show")
     async def show(asked: ShowStudentRequest) -> ExerciseReply:
+        """Replays an attempt from a student's browser in a branch on the server."""
         return ExerciseReply(branch=(await attempts.show(asked.exercise, asked.student)).id)
 
 

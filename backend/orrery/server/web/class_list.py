@@ -8,6 +8,7 @@ from fastapi import APIRouter, Depends, Request, Response
 from orrery.kernel import localized
 from orrery.records.class_list import ClassView, ListedStudentView, NewCodeRequest, OpenExamRequest, SittingRow
 from orrery.records.texts import words
+from orrery.runner.contents import reads, returns
 from orrery.runner.refusals import NO_CLASS, Refusal
 from orrery.server.classroom.lesson_service import LessonService
 from orrery.server.classroom.students.class_list import read_class_list
@@ -27,6 +28,10 @@ def add(api: APIRouter, lessons: LessonService, exercises: ExerciseService, exam
 
     @api.get("/class", dependencies=in_a_class)
     async def view() -> ClassView:
+        """Returns the class list with its personal codes, and the results of the exams.
+
+        404: The server was not started with `--class`.
+        """
         catalogue, entered = await exercises.catalogue(), people.with_device()
         problem = people.problem or lessons.file.problem or exercises.clocks.problem
         return ClassView(
@@ -44,31 +49,58 @@ def add(api: APIRouter, lessons: LessonService, exercises: ExerciseService, exam
         )
 
     @api.post("/class/list", dependencies=in_a_class)
+    @reads(media_type="text/csv")
     async def load(request: Request) -> ClassView:
+        """Replaces the class list with a CSV file of student ids and names.
+
+        404: The server was not started with `--class`.
+        """
         people.set_list(await asyncio.to_thread(read_class_list, await request.body()))
         return await view()
 
     @api.post("/class/list/remove", dependencies=in_a_class)
     async def remove() -> ClassView:
+        """Removes the class list.
+
+        404: The server was not started with `--class`.
+        """
         people.set_list(())
         return await view()
 
     @api.post("/class/code", dependencies=in_a_class)
     async def new_code(asked: NewCodeRequest) -> ClassView:
+        """Gives a student a new personal code, and signs out their devices.
+
+        404: The server was not started with `--class`.
+        """
         people.replace_code(asked.student_id)
         return await view()
 
     @api.get("/class/codes.csv", dependencies=in_a_class)
+    @returns(media_type="text/csv")
     async def codes() -> Response:
+        """Downloads the students' personal codes as CSV.
+
+        404: The server was not started with `--class`.
+        """
         rows = [("id", "name", "code"), *((each.student_id, each.name, each.code) for each in people.listed.values())]
         return _download("codes.csv", rows)
 
     @api.get("/class/points.csv", dependencies=in_a_class)
+    @returns(media_type="text/csv")
     async def points() -> Response:
+        """Downloads the students' exam points as CSV.
+
+        404: The server was not started with `--class`.
+        """
         return _download("points.csv", _point_rows(await view()))
 
     @api.post("/class/exam", dependencies=in_a_class)
     async def open_exam(asked: OpenExamRequest) -> ClassView:
+        """Opens an exam, or closes it for everybody who is taking it.
+
+        404: The server was not started with `--class`.
+        """
         catalogue = await exercises.catalogue()
         catalogue.exam(asked.exam)
         if asked.is_open and asked.exam in catalogue.earlier_exams:

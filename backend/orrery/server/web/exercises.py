@@ -44,6 +44,7 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
 
     @api.get("/exercises")
     async def exercises(request: Request) -> ExerciseList:
+        """Lists the exercises and exams, with your progress."""
         service.prepared.expect_any()
         person = person_of(request)
         has_name, has_list = bool(person.name or person.student_id), bool(people.listed)
@@ -51,6 +52,11 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
 
     @api.post("/exercise")
     async def exercise(asked: ExerciseRequest, request: Request, branch: str = "") -> ExerciseReply:
+        """Opens, restarts or rewinds your attempt at an exercise, or begins or ends an exam.
+
+        `branch`: The branch of your attempt, if the body does not name the exercise.
+        403: The class has a list, and you have not entered your personal code.
+        """
         person = person_of(request)
         student = owner_for(person)
         key = AttemptKey(student, asked.exercise, asked.exam)
@@ -84,22 +90,26 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
 
     @api.post("/exercise/help")
     async def help_(asked: HelpRequest, branch: str = "") -> ExerciseReply:
+        """Reveals the next hint, or unlocks an aid, in an attempt's branch."""
         here = branch_of(manager, branch)
         await service.help(here, asked.aid)
         return ExerciseReply(branch=here.id)
 
     @api.post("/exercise/step")
     async def step(asked: StepRequest, branch: str = "") -> ExerciseReply:
+        """Continues, makes a prediction or asks for a hint in the current step of a chapter."""
         here = branch_of(manager, branch)
         await service.step(here, asked)
         return ExerciseReply(branch=here.id)
 
     @api.get("/courses")
     async def courses() -> list[CourseView]:
+        """Lists the courses and their chapters."""
         return [course_view(name, course) for name, course in (await service.courses()).items()]
 
     @api.post("/exercises/hand-in")
     async def hand_in(asked: HandInRequest, request: Request) -> HandInReply:
+        """Returns your attempts as a hand-in that `orrery grade` can check."""
         person = person_of(request)
         name = people.listed_name(person) or asked.name
         made = await hand_ins.make(service, owner_for(person), name, asked.exam)
@@ -110,6 +120,10 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
 
     @api.post("/exercises/resume")
     async def resume(asked: ResumeRequest, request: Request) -> ExerciseList:
+        """Restores your attempts from a hand-in.
+
+        403: The class has a list, and you have not entered your personal code.
+        """
         person = person_of(request)
         people.check_code(person)
         read = await read_in_thread(read_hand_in, asked.text)
@@ -122,4 +136,5 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
 
     @api.get("/roster")
     async def roster() -> Roster:
+        """Returns every student's progress in the exercises and exams."""
         return roster_of(service, await service.catalogue(), people.students())

@@ -8,6 +8,7 @@ from fastapi import APIRouter, Request, Response
 from orrery.kernel import localized
 from orrery.records.lessons import BallotRequest, LessonRequest, LessonState, OwnVotes
 from orrery.records.texts import words
+from orrery.runner.contents import returns
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.classroom.ballots import as_csv
 from orrery.server.classroom.lesson_service import LessonService
@@ -26,10 +27,12 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService, viewers: Vi
 
     @api.get("/lesson")
     async def state(request: Request) -> LessonState:
+        """Returns the position of the lesson that is being taught."""
         return news.for_programs(person_of(request).role is ClassRole.PRESENTER)
 
     @api.post("/lesson")
     async def command(asked: LessonRequest) -> LessonState:
+        """Starts or ends a lesson, or moves within it."""
         await lessons.command(asked)
         return news.for_programs(True)
 
@@ -42,6 +45,7 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService, viewers: Vi
 
     @api.get("/lesson/vote")
     async def own_votes(request: Request, response: Response) -> OwnVotes:
+        """Returns this device's votes on the current question."""
         voters.give_cookie(request, response)  # a page that was open before this server started may need one
         teaching = lessons.teaching
         if teaching is None or teaching.caption.placed.step.question is None:
@@ -52,11 +56,20 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService, viewers: Vi
 
     @api.post("/lesson/vote")
     async def vote(asked: BallotRequest, request: Request, response: Response) -> OwnVotes:
+        """Votes on the current question.
+
+        403: Voting requires the page's cookie, and a personal code if the class has a list.
+        """
         await lessons.command(Vote(voters.check(request), asked, voters.device(request)))
         return await own_votes(request, response)
 
     @api.get("/lesson/votes.csv")
+    @returns(media_type="text/csv")
     async def results(lang: str = "en") -> Response:
+        """Downloads the results of all votes as CSV.
+
+        `lang`: The language of the questions and options: "en" or "ko".
+        """
         return Response(as_csv(lessons.file.state.rows(), lang), media_type="text/csv; charset=utf-8",
                         headers={"content-disposition": 'attachment; filename="votes.csv"'})
 

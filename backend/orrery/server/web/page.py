@@ -10,6 +10,7 @@ from fastapi.responses import HTMLResponse, RedirectResponse
 from fastapi.templating import Jinja2Templates
 
 from orrery import __version__
+from orrery.runner.contents import returns
 from orrery.server.web.access.guard import Guard
 from orrery.server.web.access.voters import Voters
 from orrery.server.web.page_files import PageFiles
@@ -26,12 +27,19 @@ def add_page(app: FastAPI, worker: WorkerFiles | None = None) -> None:
     voters: Voters = app.state.voters
 
     @app.get("/", response_class=HTMLResponse)
-    async def page(request: Request) -> Response:
-        if guard.privacy.hides(guard.person(request), request.query_params.get("branch", "")):
+    @returns(media_type="text/html")
+    async def page(request: Request, branch: str = "", lang: str = "", theme: str = "") -> Response:
+        """Returns the page, and sets the cookies that identify a person on a shared server.
+
+        `lang`: The page's language: "en" or "ko".
+        `theme`: The page's theme: "dark" or "light".
+        307: The branch is private, so the main branch is shown instead.
+        """
+        if guard.privacy.hides(guard.person(request), branch):
             # After a restart, the id of a student's branch may be another student's.
             query = request.url.remove_query_params("branch").query
             return RedirectResponse(f"./?{query}" if query else "./")
-        language, theme = preferences(request)
+        language, theme = preferences(request, lang, theme)
         known = {"bundle": bundle(static), "version": __version__, "language": language, "theme": theme, "files": "."}
         response = templates.TemplateResponse(request, "page.html", known | {"worker": worker and worker.path})
         guard.give_token(request, response)
@@ -39,8 +47,12 @@ def add_page(app: FastAPI, worker: WorkerFiles | None = None) -> None:
         return response
 
     @app.get("/explain")
+    @returns(media_type="")
     async def explain_page() -> Response:
-        """A short address of the explain view."""
+        """Redirects to the page's view that explains scheduling decisions.
+
+        307: The Location header has the view's address.
+        """
         return RedirectResponse("./#/explain")
 
     if worker is not None:
@@ -77,14 +89,13 @@ def bundle(static: Path) -> dict[str, Any] | None:
     return {"script": entry["file"], "styles": styles, "preloads": preloads, "stills": stills}
 
 
-def preferences(request: Request) -> tuple[str, str]:
+def preferences(request: Request, language: str, theme: str) -> tuple[str, str]:
     """Language and theme, chosen as the page does: from its address, then the cookie, then the browser's language. An
     empty theme means the system's, which only the browser knows."""
     left = (request.cookies.get("__Host-orrery") or request.cookies.get("orrery", "")).split(".")
-    asked = request.query_params
     korean = request.headers.get("accept-language", "").startswith("ko")
-    languages = [asked.get("lang"), *left, "ko" if korean else "en"]
-    themes = [asked.get("theme"), *left]
+    languages = [language, *left, "ko" if korean else "en"]
+    themes = [theme, *left]
     return (
         next(name for name in languages if name in {"ko", "en"}),
         next((name for name in themes if name in {"dark", "light"}), ""),

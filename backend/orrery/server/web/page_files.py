@@ -20,6 +20,13 @@ OF_THE_PLAIN_FILE = ("content-length", "accept-ranges")
 
 
 class PageFiles(StaticFiles):
+    """Returns one of the page's scripts, styles, fonts or images.
+
+    `path`: The file's path, which may contain slashes.
+    304: The file has not changed.
+    404: There is no such file.
+    """
+
     def file_response(
         self, full_path: str | os.PathLike[str], stat_result: os.stat_result, scope: Scope, status_code: int = 200
     ) -> Response:

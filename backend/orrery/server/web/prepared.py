@@ -10,6 +10,7 @@ from orrery.records.lessons import LessonFileRequest, LessonList, LessonView
 from orrery.records.prepared import BootRequest, CopyRequest, Preparation, PrepareRequest
 from orrery.records.saved import LessonScript, ScriptSection
 from orrery.run.documents import read_run
+from orrery.runner.contents import returns
 from orrery.runner.refusals import Refusal
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.classroom.lesson_service import LessonService
@@ -33,6 +34,7 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
 
     @api.get("/lessons")
     async def listed() -> LessonList:
+        """Lists the lessons that the server can teach."""
         preparer.recorders.expect(manager.seed)
         found = await asyncio.to_thread(lessons.library.all)
         views = tuple(lesson_view(name, Outline(lesson)) for name, lesson in found.items())
@@ -40,11 +42,17 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
 
     @api.post("/lessons")
     async def add_lesson(asked: LessonFileRequest) -> LessonView:
+        """Adds a lesson to the list, from the text of its file."""
         lesson = (await asyncio.to_thread(read, asked.text)).lesson
         return lesson_view(lessons.library.add(lesson), Outline(lesson))
 
     @api.get("/lesson/script")
     async def script(id: str, request: Request) -> LessonScript:
+        """Returns a lesson's steps, sections and questions.
+
+        `id`: The lesson's id, from GET /api/lessons.
+        403: Students cannot read a lesson with answers while it is being taught.
+        """
         lesson, teaching = await asyncio.to_thread(lessons.library.find, id), lessons.teaching
         if _is_student(request) and teaching is not None and teaching.id == id and teaching.outline.has_answers:
             raise Refusal(403, BEING_TAUGHT, "role")
@@ -52,23 +60,36 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
 
     @api.post("/lesson/prepare")
     async def prepare(asked: PrepareRequest) -> Preparation:
+        """Starts recording a lesson's sections in the background, and returns how many are done."""
         outline = Outline(await asyncio.to_thread(lessons.library.find, asked.id))
         return preparer.prepare([preparer.key_of(outline.all_sections[at]) for at in outline.order_from(asked.step)])
 
     @api.post("/lesson/boot")
     async def boot(asked: BootRequest) -> ScriptSection:
+        """Returns a section that shows how a cluster starts from the given configuration."""
         section = file_section(asked.text)
         return section_view(section, preparer.key_of(section))
 
     @api.get("/prepared/{key}/{name}")
+    @returns(media_type="application/octet-stream")
     async def step(key: str, name: Annotated[str, Path(pattern=r"^\d{1,4}(-details)?$")], request: Request) -> Response:
+        """Returns the recording of one step as gzipped JSON, and records it first if necessary.
+
+        `key`: The section's key, from GET /api/lesson/script.
+        `name`: The step's number in its section. Add "-details" for the answers that the page needs about it.
+        403: The class has not reached this step yet.
+        404: The key is unknown.
+        """
         if _is_student(request):
             lessons.check_shown(key, int(name.removesuffix("-details")))
         return Response(await preparer.file(key, name), media_type="application/octet-stream")
 
     @api.post("/lesson/copy")
     async def copy(asked: CopyRequest) -> str:
-        """Its branch; "" if the holder has asked for another moment meanwhile."""
+        """Creates a paused branch at an instant of a prepared step, and returns its id.
+
+        The id is empty if the branch was closed, or if the same holder has since asked for another instant.
+        """
         run = await read_in_thread(read_run, asked.run) if asked.run else None
         own = copies.pop(asked.holder, None) or LiveCopy(manager)
         if run is None:

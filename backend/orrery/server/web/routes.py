@@ -27,12 +27,12 @@ class Need(Enum):
 class RouteScope(Enum):
     """What a request is about. The page chooses by it who answers: a server, its worker, or a recording."""
 
-    FIXED = "the same for everybody; a static site has it as a file"
-    CLASS = "people, lessons and exercises; in a class its server answers, whatever is on the screen"
-    SERVER = "the server that has the branch on the screen, but not that branch's run"
-    READ = "it reads a run"
-    CLOCK = "it controls a run or tries something, and changes nothing in the cluster"
-    CHANGE = "it changes a run's cluster"
+    FIXED = "Lists that are the same for everybody. A static site has them as files."
+    CLASS = "People, lessons and exercises. In a class, the class's server always answers these."
+    SERVER = "The server and its branches."
+    READ = "Routes that read a run."
+    CLOCK = "Routes that control a run or try something, without changing its cluster."
+    CHANGE = "Routes that change a run's cluster."
 
 
 FIXED, CLASS, SERVER, READ, CLOCK, CHANGE = RouteScope
@@ -54,7 +54,7 @@ def _all(need: Need, scope: RouteScope, method: str, paths: str) -> dict[str, Ro
 
 ROUTES: Mapping[str, RouteRule] = {
     # The page
-    **_all(Need.LOOK, SERVER, "GET", "/ /explain /healthz /static/{path}"),
+    **_all(Need.LOOK, SERVER, "GET", "/ /explain /healthz /openapi.json /static/{path}"),
     "WEBSOCKET /ws": RouteRule(Need.LOOK, READ),
     "WEBSOCKET /ws/terminal": RouteRule(Need.ACT, CHANGE),
     # People

@@ -37,6 +37,7 @@ from orrery.server.web.etcd.servers import EtcdServers
 from orrery.server.web.gateway import Gateway
 from orrery.server.web.idle_connections import IdleTimeoutProtocol
 from orrery.server.web.kubeconfig import kubeconfig, person_name
+from orrery.server.web.openapi import add_openapi
 from orrery.server.web.page import add_page
 from orrery.server.web.pki import Credentials, credentials, person_certificate, state_folder
 from orrery.server.web.streams.protocol import StreamProtocol
@@ -135,6 +136,7 @@ async def serve(
         in_browsers=in_browsers,
     )
     add_page(app, options.worker)
+    add_openapi(app)
     page = _page_server(app, options)
     gateway = Gateway(
         exercises.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,

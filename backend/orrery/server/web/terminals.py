@@ -5,6 +5,7 @@ When another run has begun, or this one was started again, the page gets {"type"
 
 import asyncio
 from collections.abc import Callable
+from typing import NamedTuple
 
 from fastapi import WebSocket, WebSocketDisconnect
 
@@ -25,6 +26,16 @@ AGAIN = 1013  # "try again later"
 REFUSED = 1008  # this person may not use a terminal here
 
 
+class TerminalOptions(NamedTuple):
+    """The query parameters of a terminal's websocket."""
+
+    branch: str
+    language: str
+    host: str
+    downloads: bool
+    screens: bool
+
+
 class Terminals:
     """Serves the terminals of all pages. `check` raises Refusal if a person may not act in a branch any more."""
 
@@ -32,12 +43,13 @@ class Terminals:
         self._manager = manager
         self._check = check
 
-    async def serve(self, socket: WebSocket, person: Person) -> None:
+    async def serve(self, options: TerminalOptions, socket: WebSocket, person: Person) -> None:
         """Serves one accepted websocket until it is closed."""
-        asked = socket.query_params
-        name, language = asked.get("branch", ""), asked.get("lang", "en")
-        arguments = {"language": language, "host": asked.get("host", "")[:100]}
-        arguments |= {feature: "yes" * (feature in asked) for feature in ("downloads", "screens")}
+        name, language = options.branch, options.language
+        arguments = {
+            "language": language, "host": options.host[:100], "downloads": "yes" if options.downloads else "",
+            "screens": "yes" if options.screens else "",
+        }
         session: RunCall | None = None
 
         def on_frame(text: str) -> None:

@@ -27,7 +27,10 @@ HOME = Path(orrery.__file__).parent
 LOADER = HOME / "site" / "browser" / "loader.py"
 COMPILER = Path(__file__).with_name("bytecode.py")
 SCRIPT = Path(__file__).with_name("pyodide.mjs")
-ONLY_ON_A_MACHINE = ("bench", "cli", "server/remote", "site/build", "static", "server/web/etcd", "server/web/streams")
+ONLY_ON_A_MACHINE = (
+    "bench", "cli", "server/remote", "site/build", "static", "server/web/etcd", "server/web/openapi",
+    "server/web/streams",
+)
 NOT_NEEDED = (".pyi", ".typed", ".md")
 NEVER_USED = ("bin/", "pydantic/v1/")  # FastAPI would import it, only to see that no model is of that version
 AS_SOURCE = (

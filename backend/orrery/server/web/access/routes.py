@@ -8,6 +8,7 @@ from orrery.kernel import localized
 from orrery.records.access import AccessView, CodeRequest, JoinAddress, JoinRequest, PresenterView, SecretRequest
 from orrery.records.texts import localize
 from orrery.records.time import BranchView
+from orrery.runner.contents import returns
 from orrery.runner.refusals import NO_CLASS, Refusal
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.web.access.branch_limits import check_branch_limit, close_branches_of, hand_over
@@ -27,11 +28,17 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
 
     @api.get("/access")
     async def access(request: Request) -> AccessView:
+        """Returns your role, and the addresses at which others can open the page."""
         return view(request, person_of(request))
 
     @api.get("/access/code.svg")
+    @returns(media_type="image/svg+xml")
     async def code(request: Request, address: str = "") -> Response:
-        """Returns a QR code for one of the addresses in GET /api/access, by default the first."""
+        """Returns a QR code for the page's address.
+
+        `address`: One of the addresses in GET /api/access. The default is the first.
+        404: Other machines cannot connect at that address.
+        """
         offered, _ = addresses_for_others(request, person_of(request))
         chosen = next((each.url for each in offered if address in ("", each.url)), None)
         if chosen is None:
@@ -40,7 +47,10 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
 
     @api.post("/access/presenter")
     async def present(asked: SecretRequest, request: Request, response: Response) -> AccessView:
-        """Makes the person who knows the secret the presenter."""
+        """Makes you the presenter, and sets a new cookie.
+
+        403: The secret is wrong, or has already been used.
+        """
         person = person_of(request)
         token = people.present(person, asked.secret)
         if token is None:
@@ -59,7 +69,10 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
 
     @api.post("/access/code")
     async def sign_in(asked: CodeRequest, request: Request, response: Response) -> AccessView:
-        """Makes this device that of a student of the class list."""
+        """Signs this device in with a student's personal code, and sets a new cookie.
+
+        403: The code is not valid for this class.
+        """
         token = people.sign_in(token_of(request), asked.code, address_of(request))
         if token is None:
             raise Refusal(403, localized(
@@ -71,8 +84,10 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
 
     @api.post("/access/leave")
     async def leave(request: Request, response: Response) -> AccessView:
-        """Gives up the role: the cookie is not valid any more, and the person's branches are closed, unless
-        they have another device. A student's attempts and exams stay."""
+        """Gives up your role, and replaces your cookie.
+
+        Your branches are closed unless you are signed in on another device. A student's attempts and exams are kept.
+        """
         person = person_of(request)
         if people.leave(token_of(request)) or not person.code:
             close_branches_of(manager, person)
@@ -83,7 +98,7 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
 
     @api.post("/access/branch")
     async def join(asked: JoinRequest, request: Request, branch: str = "") -> BranchView:
-        """Makes a branch of one's own. A viewer becomes a participant."""
+        """Creates a branch of your own, which turns a viewer into a participant."""
         person = person_of(request)
         run = await read_step_run(asked.run, asked.t_ns, asked.name)
         check_branch_limit(manager, person)
@@ -97,7 +112,10 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
 
     @api.post("/access/view")
     async def show(asked: PresenterView) -> None:
-        """The presenter looks at something else."""
+        """Tells all pages what the presenter is looking at.
+
+        404: The server was not started with `--class`.
+        """
         if not people.is_class:
             raise Refusal(404, NO_CLASS)
         viewers.present(asked)

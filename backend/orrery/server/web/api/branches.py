@@ -18,11 +18,15 @@ from orrery.server.web.reading import read_in_thread, read_step_run
 def add(api: APIRouter, manager: RunManager) -> None:
     @api.get("/branches")
     async def branches() -> tuple[BranchView, ...]:
+        """Lists the server's branches."""
         return manager.views()
 
     @api.post("/fork")
     async def fork(asked: ForkRequest, request: Request, branch: str = "") -> BranchView:
-        """A new branch from an instant of this one's past; it is made in the background."""
+        """Creates a branch from an instant in another branch's past.
+
+        The branch is prepared in the background: wait until GET /api/branches shows it as "ready".
+        """
         run = await read_step_run(asked.run, asked.t_ns, asked.name)
         check_branch_limit(manager, person_of(request))
         try:
@@ -33,6 +37,12 @@ def add(api: APIRouter, manager: RunManager) -> None:
 
     @api.post("/branch")
     async def change(request: BranchRequest) -> tuple[BranchView, ...]:
+        """Renames a branch, closes it, or attaches real clients to it.
+
+        Only the presenter can attach clients.
+
+        404: There is no such branch.
+        """
         try:
             if request.action == "rename":
                 manager.rename(request.id, request.name)
@@ -50,13 +60,16 @@ def add(api: APIRouter, manager: RunManager) -> None:
 
     @api.post("/open")
     async def open_(asked: OpenRequest, request: Request) -> BranchView:
-        """Opens a run from its link or file; it is made in the background."""
+        """Opens a run's link or file, or a cluster's configuration, as a new branch.
+
+        The branch is prepared in the background: wait until GET /api/branches shows it as "ready".
+        """
         document = await read_in_thread(new_cluster if asked.is_cluster else read_run, asked.text)
         check_branch_limit(manager, person_of(request))
         return await hand_over(manager, manager.open(document), person_of(request))
 
     @api.post("/run")
     async def run(request: RunRequest) -> RunInfo:
-        """Starts a new run of the same cluster."""
+        """Replaces the main run with a new run of the same cluster."""
         main = await manager.begin(request.seed)
         return RunInfo.model_validate_json((await main.connection.request("GET", "/info")).body)

@@ -4,11 +4,14 @@ from collections.abc import Callable, Sequence
 
 from fastapi import APIRouter, Response
 
+from orrery.records.actions import FaultDefinition
 from orrery.records.base import Model
 from orrery.records.lessons import KeywordView
 from orrery.records.scenes import ConceptView, SceneView
 from orrery.records.texts import words
 from orrery.run.menus.fault_definitions import fault_definitions
+from orrery.runner.contents import returns
+from orrery.runner.refusals import JSON
 from orrery.teaching.scenes import CHAPTERS, SCENES
 from orrery.teaching.scenes.atlas import ATLAS
 from orrery.teaching.scenes.atlas.keywords import KEYWORDS
@@ -50,10 +53,26 @@ def as_json(items: Sequence[Model]) -> bytes:
 
 
 def add(api: APIRouter) -> None:
-    def route(name: str) -> None:
-        @api.get(f"/{name}")
-        async def listed() -> Response:
-            return Response(as_json(LISTS[name]()), media_type="application/json")
+    @api.get("/atlas")
+    @returns(list[ConceptView])
+    async def list_atlas() -> Response:
+        """Lists the concepts of the atlas, each with the scene that shows it."""
+        return Response(as_json(atlas()), media_type=JSON)
 
-    for name in LISTS:
-        route(name)
+    @api.get("/keywords")
+    @returns(list[KeywordView])
+    async def list_keywords() -> Response:
+        """Lists the keywords that lead to the atlas's concepts."""
+        return Response(as_json(keywords()), media_type=JSON)
+
+    @api.get("/faults")
+    @returns(list[FaultDefinition])
+    async def list_faults() -> Response:
+        """Lists the faults and repairs that POST /api/fault accepts, with their arguments."""
+        return Response(as_json(fault_definitions()), media_type=JSON)
+
+    @api.get("/scenes")
+    @returns(list[SceneView])
+    async def list_scenes() -> Response:
+        """Lists the scenes that POST /api/scene can play."""
+        return Response(as_json(scenes()), media_type=JSON)

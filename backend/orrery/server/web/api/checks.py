@@ -11,10 +11,12 @@ from fastapi import APIRouter, Request
 from fastapi.responses import StreamingResponse
 
 from orrery.kernel import localized
-from orrery.records.checks import CheckNews
+from orrery.records.checks import CheckNews, CheckReportView, CheckRequest
 from orrery.records.texts import localize
+from orrery.runner.contents import reads, returns
 from orrery.system import features
 
+JSON_LINES = "application/x-ndjson"
 MOST_AT_ONCE = 2  # a check, and the run for one of its failures
 WAITS_S = 5  # for a check that its page has just given up
 _BUSY = localized(
@@ -37,10 +39,15 @@ def add(api: APIRouter, most_bytes: int) -> None:
     places = asyncio.Semaphore(MOST_AT_ONCE)
 
     @api.post("/check")
+    @reads(CheckRequest)
+    @returns(CheckNews | CheckReportView, JSON_LINES)
     async def check(request: Request) -> StreamingResponse:
-        """Takes a CheckRequest, and answers with lines of JSON. The check ends with the connection."""
+        """Checks manifests as `orrery check` does, and streams its progress and reports as lines of JSON.
+
+        A problem with the request is reported in a line of the type "error". Closing the connection ends the check.
+        """
         headers = {"cache-control": "no-store", "x-accel-buffering": "no"}
-        return StreamingResponse(lines(await request.body()), media_type="application/x-ndjson", headers=headers)
+        return StreamingResponse(lines(await request.body()), media_type=JSON_LINES, headers=headers)
 
     async def lines(body: bytes) -> AsyncIterator[bytes]:
         if reason := refusal():

@@ -21,14 +21,14 @@ WITH_OBJECTS: dict[str, type[ApplyRequest] | type[TryRequest]] = {
 
 def add(api: APIRouter, manager: RunManager) -> None:
     @api.api_route("/{path:path}", methods=["GET", "POST"], include_in_schema=False)
-    async def forward(path: str, request: Request) -> Response:
-        branch = branch_of(manager, request.query_params.get("branch", ""))
+    async def forward(path: str, request: Request, branch: str = "") -> Response:
+        here = branch_of(manager, branch)
         if request.method == "POST" and route_of("POST", f"/api/{path}").scope is CHANGE:
-            branch.usage.note_use()
+            here.usage.note_use()
         body = await request.body()
         if path in WITH_OBJECTS:
             body = await as_json(body, WITH_OBJECTS[path])
-        return await ask_run(branch, request, path, body)
+        return await ask_run(here, request, path, body)
 
 
 async def ask_run(branch: Branch, request: Request, path: str, body: bytes) -> Response:

@@ -14,8 +14,10 @@ from orrery.server.web.api.forwarding import branch_of
 def add(api: APIRouter, manager: RunManager) -> None:
     @api.get("/prometheus")
     async def targets(request: Request, branch: str = "") -> list[dict[str, object]]:
-        """A target for each component. Each kubelet has a second one, for its containers. All are at this
-        server, with their own path."""
+        """Lists the components as targets for Prometheus' HTTP service discovery.
+
+        Each target is a path on this server. A kubelet has a second target for its containers.
+        """
         reply = await branch_of(manager, branch).connection.request(
             "GET", "/components", "", b"", person=str(person_of(request))
         )

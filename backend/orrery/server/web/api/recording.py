@@ -6,16 +6,27 @@ from pathlib import Path
 from fastapi import APIRouter, Request, Response
 
 from orrery.kernel import localized
+from orrery.records.base import Model
+from orrery.records.frames import Batch, RecordSnapshot
 from orrery.records.time import ChapterView, RecordingIndex
+from orrery.runner.contents import returns
 from orrery.runner.recording_files import chapters_in
 from orrery.runner.refusals import JSON, Refusal
 from orrery.server.branches.branch import MAIN, Branch
 from orrery.server.branches.run_manager import RunManager
 
 
+class ChapterContent(Model):
+    """The same frames as the websocket sends. A recording from an earlier release may lack newer fields."""
+
+    snapshot: RecordSnapshot
+    batches: list[Batch]
+
+
 def add(api: APIRouter, manager: RunManager) -> None:
     @api.get("/recording")
     async def recording(branch: str = "") -> RecordingIndex:
+        """Lists the chapters of a run's recording, oldest first."""
         here = _known(manager, branch)
         return RecordingIndex(
             chapters=tuple(
@@ -26,8 +37,14 @@ def add(api: APIRouter, manager: RunManager) -> None:
         )
 
     @api.get("/recording/{number}")
+    @returns(ChapterContent)
     async def chapter(number: int, request: Request, branch: str = "") -> Response:
-        """A chapter of the recording: {"snapshot": ..., "batches": [...]}."""
+        """Returns a chapter of the recording: a snapshot, and the batches that follow it.
+
+        `number`: The chapter's number, from GET /api/recording.
+        404: The chapter is no longer stored, or has not started yet.
+        410: The chapter's file is damaged.
+        """
         packs = "gzip" in request.headers.get("accept-encoding", "")
         data, encoding = await asyncio.to_thread(_read, _known(manager, branch).folder.recording, number, packs)
         return Response(data, media_type=JSON, headers=encoding)

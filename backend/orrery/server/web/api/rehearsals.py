@@ -22,6 +22,12 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
 
     @api.post("/lesson/rehearsal")
     async def begin(asked: RehearsalRequest) -> str:
+        """Prepares a section of a lesson in a new branch, and returns the branch's id.
+
+        Play it with POST /api/scene/rehearse. The branch is closed after ten minutes.
+
+        404: The lesson has no such section.
+        """
         sections = Outline(await asyncio.to_thread(lessons.library.find, asked.id)).all_sections
         if asked.section >= len(sections):
             missing = localized("the lesson has no such section", "수업에 그런 구간이 없습니다.")
@@ -37,6 +43,10 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
 
     @api.post("/lesson/rehearsal/end")
     async def end(branch: str) -> None:
+        """Closes the branch of a rehearsal.
+
+        `branch`: The id that POST /api/lesson/rehearsal returned.
+        """
         for each in opened:
             if each.id == branch:
                 close_soon(manager, each, 0.0)

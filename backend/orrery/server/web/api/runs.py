@@ -20,13 +20,16 @@ def add(api: APIRouter, manager: RunManager) -> None:
 
     @api.get("/runs")
     async def runs() -> RunList:
-        """All runs in the data folder, also those of other servers."""
+        """Lists the runs in the data folder, including those of other servers."""
         shown = {branch.folder.id: branch.id for branch in manager.branches.values()}
         return await asyncio.to_thread(manager.store.list, shown)
 
     @api.post("/runs")
     async def change(request: RunsRequest) -> RunList:
-        """Opens a run as a branch, which is made in the background, names a run, or deletes it."""
+        """Opens a stored run as a branch, renames it, or deletes it.
+
+        404: There is no such run.
+        """
         if manager.store.is_attempt(request.id):
             raise ValueError(localized(
                 "this run is an exercise attempt: the student can open it under Exercises",

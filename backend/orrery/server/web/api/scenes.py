@@ -17,7 +17,7 @@ def add(api: APIRouter, manager: RunManager) -> None:
 
     @api.post("/scene")
     async def scene(asked: SceneRequest, request: Request, branch: str = "") -> BranchView:
-        """Plays a scene; returns the branch on which it plays."""
+        """Plays a scene from GET /api/scenes, and returns the branch in which it plays."""
         here = branch_of(manager, branch)
         wanted = scene_named(asked.id)
         person = person_of(request)

@@ -18,7 +18,12 @@ Text = Annotated[str, Query(max_length=300)]
 def add(api: APIRouter, manager: RunManager) -> None:
     @api.get("/schema")
     async def schema(api_version: Text, kind: Text) -> SchemaReply:
-        """A kind's schema with all schemas that it refers to, from the API server's OpenAPI v3 document."""
+        """Returns the schema of a built-in Kubernetes kind, with all schemas that it refers to.
+
+        `api_version`: The group and version, such as "apps/v1".
+        `kind`: The kind, such as "Deployment".
+        404: There is no such kind in that version.
+        """
         resource = by_kind(api_version, kind)
         root = definition_name(resource.group, resource.version, kind) if resource is not None else None
         if resource is None or root is None:

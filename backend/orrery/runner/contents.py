@@ -1,0 +1,36 @@
+"""Declares what a route's handler reads or returns as plain bytes, which its signature cannot show."""
+
+from collections.abc import Callable
+from typing import Any, NamedTuple, TypeVar
+
+from orrery.runner.refusals import JSON
+
+F = TypeVar("F", bound=Callable[..., Any])
+
+
+class Content(NamedTuple):
+    """The body of a request or a response. `model` is its type, if it has one. Without `media_type` it is empty."""
+
+    model: Any = None
+    media_type: str = JSON
+
+
+def reads(model: Any = None, media_type: str = JSON) -> Callable[[F], F]:
+    return _declaring("reads", Content(model, media_type))
+
+
+def returns(model: Any = None, media_type: str = JSON) -> Callable[[F], F]:
+    return _declaring("returns", Content(model, media_type))
+
+
+def declared(handler: Callable[..., Any], name: str) -> Content | None:
+    """Returns what the handler has declared with the decorator of this name."""
+    return getattr(handler, name, None)
+
+
+def _declaring(name: str, content: Content) -> Callable[[F], F]:
+    def declare(handler: F) -> F:
+        setattr(handler, name, content)
+        return handler
+
+    return declare
