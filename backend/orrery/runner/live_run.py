@@ -6,7 +6,7 @@ Nothing here waits: the program around the run calls `play` and `timers.run_due`
 
 import secrets
 from collections.abc import Callable, Generator, Iterable, Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager
 from math import inf
 from typing import Any
 
@@ -17,7 +17,7 @@ from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.records.frames import RecordSnapshot
 from orrery.records.time import ControlRequest, Pace, RunInfo
 from orrery.run.documents import RunDocument
-from orrery.run.menus.clicks import Click
+from orrery.run.menus.clicks import Clicks
 from orrery.run.pace.controller import PaceController
 from orrery.run.pace.patience import Patience
 from orrery.run.simulation import Simulation
@@ -105,7 +105,7 @@ class LiveRun(Simulation):
         self.clock = clock or RunClock()
         self.begun_ns = self.kernel.now_ns
         self.settings = RunSettings()
-        self.clicks: dict[int, Click] = {}  # the latest actions from menus, by their terminal sessions
+        self.clicks = Clicks(self)
         self.exercise = ExerciseRun(self, self._begin_attempt)
         self.memory = RunMemory(self.kernel)
         self.pace = PaceController(self.kernel, self.store, self.projections, self.clock.look_s)
@@ -215,13 +215,12 @@ class LiveRun(Simulation):
     def play(self, wall_s: float) -> None:
         """Advances the run by some real time, and sends the viewers what has happened."""
         pace, player = self.pace, self.player
-        with self.batches.marking_steps() if pace.running else nullcontext():
-            pace.watched = (player is not None and player.state == "playing") or self.audience.is_watching
-            pace.pages_animate = self.audience.animates
-            pace.pages_tell = player is None and self.exercise.attempt is None
-            for segment in pace.advance(wall_s, BUDGET_S) if player is None else player.advance(pace, wall_s, BUDGET_S):
-                self.batches.send(segment)
-            self.batches.send_rest()
+        pace.watched = (player is not None and player.state == "playing") or self.audience.is_watching
+        pace.pages_animate = self.audience.animates
+        pace.pages_tell = player is None and self.exercise.attempt is None
+        for segment in pace.advance(wall_s, BUDGET_S) if player is None else player.advance(pace, wall_s, BUDGET_S):
+            self.batches.send(segment)
+        self.batches.send_rest()
 
     def tick(self, wall_s: float) -> None:
         """Holds the run's clock, moves it forward by one frame, and plays that frame."""

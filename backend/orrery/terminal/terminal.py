@@ -58,6 +58,7 @@ class Terminal:
         self._editors: dict[int, Callable[[EditorMessage], object]] = {}  # of the pages, by session
         self.on_saved: list[Callable[[str, bool], object]] = []  # the command; whether its file is temporary
         self.on_command: list[Callable[[TypedCommand], object]] = []  # when one begins
+        self.on_run_once: list[Callable[[TypedCommand, Mapping[str, str]], object]] = []  # the same, with its origin
         self._count = 0
         self._questions = 0
         self._answers: dict[int, Callable[[list[str]], object]] = {}
@@ -123,8 +124,9 @@ class Terminal:
         self._kernel.inbox.take("terminal-line", payload)
         return text
 
-    def run_once(self, line: str, *, language: str = "en") -> TypedCommand:
-        """Runs one complete command on the client, in a session that ends with it. Raises ValueError."""
+    def run_once(self, line: str, *, language: str = "en", origin: Mapping[str, str] | None = None) -> TypedCommand:
+        """Runs one complete command on the client, in a session that ends with it. `origin` is recorded for the
+        listeners in `on_run_once`. Raises ValueError."""
         if len(line) > MAX_LINE:
             raise ValueError("the line is too long")
         if sum(session.is_single_use for session in self._sessions.values()) >= MAX_SINGLE_USE:
@@ -134,7 +136,8 @@ class Terminal:
                 count=MAX_SINGLE_USE,
             ))
         number, host = self._count + 1, self._config.client.name
-        self._kernel.inbox.take("terminal-open", {"session": number, "language": language, "host": host, "once": True})
+        payload = {"session": number, "language": language, "host": host, "once": True, "origin": origin or {}}
+        self._kernel.inbox.take("terminal-open", payload)
         session = self._sessions[number]
         try:
             self.type(number, line, columns=SINGLE_USE_COLUMNS, language=language)
@@ -258,10 +261,16 @@ class Terminal:
         if home is self._home:
             session.shell.aliases["k"] = "kubectl"
         session.settings.language = "ko" if payload["language"] == "ko" else "en"
-        session.on_command = lambda command: [listener(command) for listener in self.on_command]
+        session.on_command = partial(self._begin_command, payload)
         if payload.get("once"):
             session.on_finished = lambda: self._sessions.pop(number, None)
         self._sessions[number] = session
+
+    def _begin_command(self, opened: Mapping[str, Any], command: TypedCommand) -> None:
+        for listener in self.on_command:
+            listener(command)
+        for once_listener in self.on_run_once if opened.get("once") else ():
+            once_listener(command, opened.get("origin", {}))
 
     def _continue(self, payload: Mapping[str, Any]) -> None:
         if (session := self._sessions.get(payload["session"])) is not None:

@@ -1,6 +1,6 @@
 /** What follows a click on an action: its form, its command and output, or its error, at the place of the click. */
 import { access } from '../../state/access.svelte';
-import { type Api, apiOf } from '../../state/api';
+import { type Api, ApiError, apiOf } from '../../state/api';
 import { currentBranch } from '../../state/currentBranch.svelte';
 import { drawer } from '../../state/drawer.svelte';
 import { showLogs } from '../../state/logs.svelte';
@@ -21,6 +21,8 @@ type Clicked = Pick<Action, 'label' | 'hint' | 'command' | 'faults' | 'show'>;
 const [FIRST_LOOK_MS, SLOWEST_LOOK_MS] = [60, 700];
 /** The exit code of a command that somebody has stopped. */
 const INTERRUPTED = 130;
+/** The statuses of a request while the server is down, and while it replays the run. */
+const UNAVAILABLE = [0, 502, 503];
 
 /** `shown`: the click that is on the screen. `ended` counts the clicks that are over, so that menus can refresh. */
 export const clicks = $state<{ shown: Click | null; ended: number }>({ shown: null, ended: 0 });
@@ -48,6 +50,17 @@ export function activate(action: Clicked, at: Anchor): void {
 function typeInTerminal(line: string): void {
   if (route.view !== 'terminal' && route.view !== 'exercise') drawer.open = true;
   drawer.waiting = [...drawer.waiting, line];
+}
+
+/** Returns nothing while the run is unavailable, because the command continues after a restart. */
+async function progressOf(run: Api, number: number): Promise<ActionProgress | undefined> {
+  try {
+    return await run.actionProgress(number);
+  } catch (error) {
+    const hasFailed = store.branches.some(({ id, state }) => id === run.branch && state === 'failed');
+    if (error instanceof ApiError && UNAVAILABLE.includes(error.status) && !hasFailed) return undefined;
+    throw error;
+  }
 }
 
 export class Click {
@@ -99,7 +112,7 @@ export class Click {
     for (let ms = FIRST_LOOK_MS; this.progress.status === null; ms = Math.min(SLOWEST_LOOK_MS, ms * 1.3)) {
       await new Promise((resolve) => setTimeout(resolve, ms));
       if (isReplaced()) return;
-      this.progress = await run.actionProgress(first.number);
+      this.progress = (await progressOf(run, first.number)) ?? this.progress;
     }
     if (this.progress.status !== 0 && undoOffer.current === undo) undoOffer.clear();
   }
