@@ -13,13 +13,11 @@ from types import SimpleNamespace
 import pytest
 from waiting import HANG_S, until_async
 
-from orrery.cluster import load, parse
-from orrery.run.documents import new_run
+from orrery.cluster import load
 from orrery.runner.run_folder import RunFolder
 from orrery.server.branches import watchdog
 from orrery.server.branches.branch import Branch, BranchOrigin
-from orrery.server.branches.connection import RunCallFailed, RunLost
-from orrery.server.branches.recovery import TRIES, Recovery
+from orrery.server.branches.connection import RunLost
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.branches.run_store import RunStore
 
@@ -110,17 +108,6 @@ def test_a_silent_process_that_computes_is_not_ended(monkeypatch: pytest.MonkeyP
             asyncio.run(watch(busy.pid))
         finally:
             busy.kill()
-
-
-def test_no_action_is_left_out_if_the_process_ends_before_it_is_repeated(tmp_path: Path) -> None:
-    folder = RunFolder(tmp_path / "run")
-    folder.create(new_run(7, parse(SMALL), 0))
-    recovery = Recovery(folder)
-    assert "was replayed and has resumed" in recovery.prepare()
-    for _ in range(TRIES - 1):
-        assert "was replayed and has resumed" in recovery.prepare()
-    with pytest.raises(RunCallFailed, match="opening it again later"):
-        recovery.prepare()
 
 
 @pytest.mark.long

@@ -21,7 +21,7 @@ def played_run(folder: Path | None = None, wall_s: float = 8.0) -> LiveRun:
     """A live run in which a Deployment was created and an etcd member crashed."""
     recorder = Recorder(folder) if folder is not None else None
     live_run = LiveRun(3, default_config(), epoch_s=DEFAULT_EPOCH_S, clock=RunClock(held=True))
-    live_run.batches.record(recorder, marks_steps=False)
+    live_run.batches.record(recorder)
     live_run.tick(0.1)
     live_run.actions.apply([manifests.deployment("web", replicas=2)])
     _play(live_run, wall_s / 2)
@@ -137,7 +137,7 @@ def test_a_run_opened_from_its_document_has_the_same_digest_and_a_watchable_reco
     assert document.digest == live_run.kernel.trace.digest() and document.cluster() == live_run.config
     recorder = Recorder(tmp_path)
     again = LiveRun(document.seed, document.cluster(), epoch_s=document.epoch_s)
-    again.batches.record(recorder, marks_steps=False)
+    again.batches.record(recorder)
     for _ in again.replay(document.taken(), document.until_ns, document.until_steps):
         pass
     assert again.kernel.trace.digest() == document.digest

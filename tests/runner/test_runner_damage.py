@@ -99,7 +99,8 @@ def test_a_damaged_journal_is_continued_and_keeps_all_its_bytes(
     journal.reach(END._replace(now_ns=10 * SECOND, steps=100))
     assert numbers(folder) == [1, 3, 10] and path.read_bytes().startswith(damaged)
     assert "1 of 4 actions" in folder.find_damage(), "it stays known"
-    assert folder.leave_out_last() is not None and path.read_bytes() == damaged
+    folder.leave_out_after(2)
+    assert path.read_bytes() == damaged
     assert "1 of 3 actions" in folder.find_damage()
 
 

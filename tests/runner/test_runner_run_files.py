@@ -93,17 +93,18 @@ def test_a_branch_gets_the_actions_up_to_its_instant(folder: RunFolder) -> None:
         assert (document.until_ns, document.name, document.seed) == (t_ns, "what if", 7)
 
 
-def test_the_last_action_can_be_left_out(folder: RunFolder) -> None:
+def test_the_last_actions_can_be_left_out(folder: RunFolder) -> None:
     journal = Journal(folder)
-    for number in (1, 2):
+    for number in (1, 2, 3):
         journal.add(action(number))
+    journal.reach(Position(9_000, 90, "fastest", paused=False, digest="abc"))
     journal.close()
-    left_out = folder.leave_out_last()
-    assert left_out is not None and left_out.payload == {"text": "공유 2"}
-    document = folder.document()
-    assert (len(document.inputs), document.until_ns, document.until_steps) == (1, 2_000, 20)
-    assert "공유 2" in (folder.path / "left-out").read_text()
-    assert folder.leave_out_last() is not None and folder.leave_out_last() is None
+    lines = list(folder.lines())
+    folder.leave_out_after(1)
+    assert list(folder.lines()) == lines[:1] and folder.left_out.read_bytes() == b"".join(lines[1:])
+    assert folder.position() == Position(2_000, 20, "fastest", paused=True, inputs=1) and not folder.find_damage()
+    folder.leave_out_after(0)
+    assert folder.left_out.read_bytes() == b"".join([*lines[1:], lines[0]])
 
 
 def test_actions_wait_while_the_disk_is_full(folder: RunFolder, disk: FullDisk) -> None:

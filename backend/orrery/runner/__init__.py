@@ -6,6 +6,7 @@
     live_run         a run with its pace, its audience, and its `batches` for pages
     run_clock        the real time that a run sees; tests and recordings hold it, and move it themselves
     run_folder       the journal of actions, from which a run continues after a crash
+    input_trial      replays a run that has crashed, with all of its inputs or with fewer
     recording_files  everything that the page was sent
     checkpoints      copies of the run at earlier instants
     attempts         prepares exercises, and gives hints; `side_fork` or `side_replay` tries their goals beside the run

@@ -1,7 +1,6 @@
 """Sends the changes of a run to its listeners in numbered batches, and records them."""
 
 from collections.abc import Callable
-from contextlib import AbstractContextManager, nullcontext
 from math import inf
 from time import time_ns
 from typing import NamedTuple
@@ -12,7 +11,6 @@ from orrery.run.frames import to_json
 from orrery.run.record_store import Changes, view
 from orrery.run.simulation import Simulation
 from orrery.runner.recording_files import Recorder
-from orrery.runner.step_marker import StepMarker
 from orrery.runner.withheld import WithheldRecords
 
 DIGEST_EVERY_S = 1.0
@@ -42,7 +40,6 @@ class BatchSender:
         self._digest, self._digest_at_s = "", -inf
         self._branches: tuple[BranchView, ...] = ()
         self._branches_changed = False
-        self._marker: StepMarker | None = None
 
     def announce(self, branches: tuple[BranchView, ...]) -> None:
         self._branches, self._branches_changed = branches, True
@@ -66,9 +63,7 @@ class BatchSender:
 
     # -- the recording
 
-    def record(self, recorder: Recorder, *, marks_steps: bool = True) -> None:
-        if marks_steps:
-            self._marker = StepMarker(self._kernel, recorder.folder.parent)
+    def record(self, recorder: Recorder) -> None:
         self.recorder = recorder
         self.begin_chapter()
 
@@ -76,9 +71,6 @@ class BatchSender:
         """Records from now on, with numbers after all those of an earlier process of this run."""
         self.seq = self.first_seq = time_ns() // 1_000_000
         self.record(recorder)
-
-    def marking_steps(self) -> AbstractContextManager[None]:
-        return nullcontext() if self._marker is None else self._marker.frame()
 
     def begin_chapter(self) -> None:
         if self.recorder is not None:
@@ -88,8 +80,6 @@ class BatchSender:
 
     def release(self) -> None:
         """Leaves the recording's files to another process."""
-        if self._marker is not None:
-            self._marker.release()
         if self.recorder is not None:
             self.recorder.release()
             self.recorder = None

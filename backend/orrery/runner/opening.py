@@ -16,7 +16,7 @@ from orrery.runner.calls import OpenCall
 from orrery.runner.live_run import LiveRun
 from orrery.runner.protocol import RunSettings
 from orrery.runner.recording_files import Recorder
-from orrery.runner.run_folder import SAME_STEP_NS, Position, RunFolder
+from orrery.runner.run_folder import NEAR_END_NS, Position, RunFolder
 from orrery.scheduler.custom.loading import keep
 from orrery.teaching.exercises.exercise_run import BEGIN, COPY
 
@@ -39,7 +39,7 @@ class RunOpening:
         self._unshown = 0 if self._is_recorded else folder.place_of_last(BEGIN, COPY)
         self.run = run or boot(self.document)
         if run is None and not self._is_recorded and not self._unshown:
-            self.run.batches.record(Recorder(folder.recording), marks_steps=False)
+            self.run.batches.record(Recorder(folder.recording))
         self._position = folder.position() or Position(0, 0, paused=False)
         mode: Any = self._position.mode or call.arguments["pace"]
         self.run.id, self.run.pace.mode, self.run.pace.factor = folder.id, mode, self._position.factor
@@ -52,7 +52,7 @@ class RunOpening:
         try:
             with closing(self._repeat()) as instants:
                 for reached_ns in instants:
-                    if not is_near_end and reached_ns >= self.document.until_ns - SAME_STEP_NS:
+                    if not is_near_end and reached_ns >= self.document.until_ns - NEAR_END_NS:
                         is_near_end = True
                         tell("near-end", None)  # the next step may end this process
                         flush()
@@ -63,6 +63,7 @@ class RunOpening:
         except Exception as error:
             if (self.folder.path / "run.json").exists():  # otherwise it was closed and deleted meanwhile
                 log.error("The run could not be replayed.", exc_info=error)
+                tell("error", None)
             self.call.fail(str(error_message(error)))
             flush()
             sys.exit(1)

@@ -4,7 +4,7 @@ It connects to the server (`orrery.system.connections`), says KEY, and gets a ca
 (`run_folder`). It replays the run up to the instant that it had reached, and plays it until the connection closes.
 After the calls "boot" and "prepare" it waits with an exercise instead, and its copies are opened. After
 "boot-to-record" it waits with the default cluster, and its copies record sections. A waiting process that cannot fork
-becomes the copy itself, and the server starts another one.
+becomes the copy itself, and the server starts another one. After a crash, "try-inputs" helps to find its cause.
 
 It has one thread. In each round of its loop it takes messages, advances the run, writes the journal, and only then
 sends what it has to say: so nothing that anybody has seen can be lost.
@@ -29,6 +29,7 @@ from orrery.runner.calls import CallServer, OpenCall
 from orrery.runner.checkpoints import Checkpoints
 from orrery.runner.collector import collect_rarely
 from orrery.runner.demo import begin_with_shop
+from orrery.runner.input_trial import try_inputs
 from orrery.runner.live_run import LiveRun, boot
 from orrery.runner.opening import RunOpening
 from orrery.runner.operations import answer_general, operations_of
@@ -89,6 +90,7 @@ class RunProcess:
             "open": self._open, "http": answer_general, "resume": self._copy, "ping": OpenCall.end,
             "boot": self._boot, "prepare": self._prepare, "boot-to-record": self._boot_to_record,
             "record": lambda call: self._begin_job(_record(call, self._to_record)),
+            "try-inputs": lambda call: self._begin_job(try_inputs(call, self._new_run, self._tell_reached)),
         }, pipe.send)
 
     def serve(self, pipe: ProcessPipe) -> None:
@@ -106,7 +108,17 @@ class RunProcess:
         return IDLE_S if self._playing is None else self._playing.wait_s()
 
     def take_turn(self, received: bytes) -> None:
-        """Answers what has arrived, and advances the job or the run. The next turn is due in `wait_s`."""
+        """Answers what has arrived, and advances the job or the run. The next turn is due in `wait_s`. After an
+        error there must be no further turn."""
+        try:
+            self._take_turn(received)
+        except Exception:
+            self.end()  # writes the journal, which comes before anything is sent
+            self._server.tell("error", None)
+            self._pipe.flush()
+            raise
+
+    def _take_turn(self, received: bytes) -> None:
         self._begin_step()
         for message in self._messages.feed(received):
             self._server.take(message)
@@ -131,6 +143,10 @@ class RunProcess:
 
     def _begin_job(self, job: Iterator[object]) -> None:
         self._job = job
+
+    def _tell_reached(self, reached_ns: int) -> None:
+        self._server.tell("reached", reached_ns)
+        self._pipe.flush()  # the next step may end this process
 
     # -- preparing a section or an exercise
 

@@ -4,8 +4,7 @@
     inputs       the journal: one action a line, written before anybody sees its effect (see `journal_lines`)
     position     the instant that the run has reached, and its pace
     recording/   what the page was sent (see `recording_files`)
-    left-out     actions that were removed because the run's process ended at them
-    step         where its process has ended (see `step_marker`)
+    left-out     actions that were removed because they crashed the run
     damaged/     the originals of files that were repaired
 
 Only their owner may read them: requests of real clients contain Secrets.
@@ -39,7 +38,7 @@ POSITION_BYTES = 256
 PIECE = 1 << 20
 RETRY_S = 10.0
 SYNC_EVERY_S = 5.0
-SAME_STEP_NS = 60 * SECOND  # what is on the disk may be older than the step at which a process has ended
+NEAR_END_NS = 60 * SECOND  # what is on the disk may be this much older than the instant at which a process has ended
 
 log = logging.getLogger("orrery.run")
 
@@ -74,6 +73,10 @@ class RunFolder:
     @property
     def recording(self) -> Path:
         return self.path / "recording"
+
+    @property
+    def left_out(self) -> Path:
+        return self.path / "left-out"
 
     def create(self, document: RunDocument) -> None:
         """Writes a new run, or one that was saved. Raises NotSaved."""
@@ -147,6 +150,9 @@ class RunFolder:
         """How many actions there are up to the last one of these kinds; 0 if there is none."""
         intact = (line for line in lines_in(self.path / "inputs") if line.is_intact)
         return max((number for number, line in enumerate(intact, 1) if line.kind in kinds), default=0)
+
+    def input_times_ns(self) -> list[int]:
+        return [line.time_ns for line in lines_in(self.path / "inputs") if line.is_intact]
 
     def lines(self) -> Iterator[bytes]:
         """The intact lines of the journal."""
@@ -227,19 +233,24 @@ class RunFolder:
             header.model_copy(update={"named": named, "run": header.run.model_copy(update={"name": name})})
         )
 
-    def leave_out_last(self) -> InputDocument | None:
-        """Removes the last action, so that the run ends before it; returns it."""
-        journal = self.journal()
-        line = journal.last
-        if line is None:
-            return None
-        with append_to(self.path / "left-out") as file:
-            write_all(file.fileno(), line.text)
+    def leave_out_after(self, count: int) -> None:
+        """Moves all actions but the first `count` to `left_out`, and pauses the run just before them. Damaged lines
+        stay in the journal. Raises OSError."""
+        path, journal = self.path / "inputs", self.journal()
+        removed = [line for line in lines_in(path) if line.is_intact][count:]
+        with append_to(self.left_out) as file:
+            write_all(file.fileno(), b"".join(line.text for line in removed))
             sync(file.fileno())
-        self.write_position(Position(line.time_ns, line.steps, inputs=journal.intact + journal.lost - 1))
-        before, _, after = (self.path / "inputs").read_bytes().rpartition(line.text[:-1])
-        replace_file(self.path / "inputs", before + after[1:])
-        return InputDocument.model_validate_json(line.text)
+        self.write_position((self.position() or Position(0, 0))._replace(
+            now_ns=removed[0].time_ns, steps=removed[0].steps, paused=True, digest="", inputs=count + journal.lost,
+        ))
+        data = path.read_bytes()
+        end, between = len(data), []
+        for line in reversed(removed):
+            begin = data.rindex(line.text[:-1], 0, end)
+            between.append(data[begin + len(line.text) : end])
+            end = begin
+        replace_file(path, data[:end] + b"".join(reversed(between)))
 
     def has_recording(self) -> bool:
         """Whether the whole run is recorded. If not, the recording begins from the start, and `end_first_recording`

@@ -7,6 +7,7 @@ memory          how much memory branches and their checkpoints may use
 feed            the batches of a run, for any number of pages
 branch          one branch and its parts; `branch_starter` gives it a process, by a fork or a replay
 recovery        how a run goes on after its process has ended by itself
+fatal_inputs    finds the inputs that crash a run
 announcer       tells the runs about all branches
 run_manager     all branches of the server
 scene_branches  a branch for each scene

@@ -229,6 +229,8 @@ class Branch:
             self.status.note_problem(data)
         elif name == "near-end":
             self.recovery.note_near_end()
+        elif name == "error":
+            self.recovery.note_error()
 
     def show_recording(self) -> None:
         state = last_state(self.folder.recording) if self.feed is None else None

@@ -17,6 +17,7 @@ from orrery.runner.refusals import UNEXPECTED
 from orrery.runner.run_folder import RunFolder
 from orrery.server.branches.branch import Branch, BranchOrigin
 from orrery.server.branches.connection import RunCallFailed, RunLost
+from orrery.server.branches.fatal_inputs import Crash
 from orrery.server.branches.run_process import ProcessLink, RunProcesses
 from orrery.server.branches.run_store import RunStore
 
@@ -107,7 +108,7 @@ class BranchStarter:
                 await self._recover(branch)
             except (RunCallFailed, OSError, ValueError) as error:
                 process.end()
-                branch.status.change("failed", error_message(error))
+                await self._recover_replay(branch, error_message(error))
         self._owner.announce()
         await asyncio.to_thread(self._owner.store.trim)
 
@@ -148,9 +149,42 @@ class BranchStarter:
             return
         has_hung = branch.process is not None and branch.process.watchdog.has_ended_it
         try:
-            branch.status.tell(await asyncio.to_thread(branch.recovery.prepare, has_hung=has_hung))
+            branch.status.tell(await branch.recovery.prepare(partial(self._try_inputs, branch), has_hung=has_hung))
         except (RunCallFailed, OSError, ValueError) as error:
             branch.status.change("failed", error_message(error))
+
+    async def _recover_replay(self, branch: Branch, problem: str) -> None:
+        """Fails a branch that could not be opened, unless its run can return to before inputs that crash it."""
+        message = ""
+        if branch.recovery.has_error:
+            with contextlib.suppress(RunCallFailed, OSError, ValueError):  # the first problem says more
+                message = await branch.recovery.leave_out_fatal_inputs(partial(self._try_inputs, branch))
+        branch.status.change("making" if message else "failed", message or problem)
+
+    async def _try_inputs(self, branch: Branch, count: int, until_ns: int) -> Crash | None:
+        """Replays the branch's first inputs in a process of their own. Raises RunLost if none can be started."""
+        reached_ns = 0
+
+        def take_news(name: str, data: Any) -> None:
+            nonlocal reached_ns
+            if name == "reached":
+                reached_ns = data
+                self._take_news(branch, "progress", min(1.0, reached_ns / until_ns))
+
+        branch.status.change("making")
+        process = await self._owner.processes.start()
+        process.watchdog.limit_memory(self._owner.run_bytes)
+        process.on_news = take_news
+        try:
+            has_error = await process.connection.ask("try-inputs", {
+                "folder": await process.open_folder(branch.folder), "plugins": self._plugins, "count": count,
+                "until_ns": until_ns,
+            })
+        except RunLost:
+            return Crash(reached_ns, is_error=False)
+        finally:
+            process.end()
+        return Crash(reached_ns, is_error=True) if has_error else None
 
     def _take_news(self, branch: Branch, name: str, data: Any) -> None:
         branch.take_news(name, data)
