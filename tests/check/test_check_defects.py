@@ -44,6 +44,10 @@ def policy(name, direction, *rules):
     return other("networking.k8s.io/v1", "NetworkPolicy", name, spec=spec)
 
 
+def from_pods(*names):
+    return {"from": [{"podSelector": {"matchExpressions": [{"key": "app", "operator": "In", "values": [*names]}]}}]}
+
+
 def to_dns(**labels):
     return {"to": [{"namespaceSelector": {"matchLabels": labels}}], "ports": [{"port": 53, "protocol": "UDP"}]}
 
@@ -311,6 +315,12 @@ CASES = {
     "weight as text": (http_route({"backendRefs": [{"name": "web", "port": 80, "weight": "9"}]}), "doubt", "weight"),
     "matches without a dash": (http_route({**TO_PORT_80, "matches": {"method": "GET"}}), "doubt", "matches has"),
     "closed to a route": ([*WEB, ingress("web"), policy("web", "Ingress")], "error", "Ingress to-web"),
+    "open only to its own Pods": (
+        [*WEB, ingress("web"), policy("web", "Ingress", {"ports": [{"port": 80}]}, from_pods("web"))], "error", "8080"
+    ),
+    "open to more than its own Pods": (
+        [*WEB, ingress("web"), policy("web", "Ingress", from_pods("web", "edge"))], "doubt", "to-web"
+    ),
     "perhaps open to a route": ([*WEB, ingress("web"), policy("web", "Ingress", FROM_FRONT)], "doubt", "to-web"),
 }
 

@@ -16,6 +16,7 @@ from orrery.check.input.selection import server_of
 from orrery.check.phrases import few, kind_and_name, short_name
 from orrery.check.report import CheckFinding, OutageEffect
 from orrery.kernel import localized
+from orrery.machinery import selectors
 from orrery.machinery.kinds.jobs import JOB_NAME, OLD_JOB_NAME
 from orrery.machinery.objects import Object, dig, labels_of, name_of, namespace_of
 from orrery.node.policies.rules import Direction, IsolationPolicy, NewConnection, PeerRule, PolicyPeer
@@ -153,18 +154,24 @@ def blocked_lookups(application: OwnApplication, layout: ClusterLayout) -> Itera
 
 def blocked_visitors(application: OwnApplication, layout: ClusterLayout) -> Iterator[Defect]:
     """Reports policies that shut out an ingress controller, a load balancer or the API server. These are not in the
-    input, so it is certain only if the port is closed to everyone."""
+    input, so it is certain only if the port is closed to everyone but the Service's own Pods."""
     for service in (each for each in layout.services.values() if each.workloads):
         pod = _pod_of(layout.workloads[service.workloads[0]].document)
+        own = (
+            selectors.from_labels(service.spec.get("selector")),
+            *(selectors.of_workload(layout.workloads[key].document) for key in service.workloads),
+        )
         for visitor, offered in _visitors(application, service):
             if not (ports := [port for each in offered for port in _pod_ports(each, pod)]):
                 continue
-            ruling, name = _ruling(application, layout, "Ingress", pod, None, ports), short_name(service.key)
+            ruling = _ruling(application, layout, "Ingress", pod, None, ports, never_from=own)
+            name = short_name(service.key)
             if ruling.answer == "no":
                 yield _blocks(application, ruling, localized(
-                    "{visitor} sends requests to port {port} of the Pods of {name}, but no rule in {policies} opens it",
-                    "{visitor}(이/가) {name}의 Pod에 {port} 포트로 요청을 보내지만 {policies}에는 이 포트를 여는 "
-                    "규칙이 없습니다", visitor=visitor, port=ports[0][0], name=name, policies=ruling.names,
+                    "{visitor} sends requests to port {port} of the Pods of {name}, but no rule in {policies} opens it "
+                    "to that traffic",
+                    "{visitor}(이/가) {name}의 Pod에 {port} 포트로 요청을 보내지만 {policies}에는 이 트래픽을 "
+                    "허용하는 규칙이 없습니다", visitor=visitor, port=ports[0][0], name=name, policies=ruling.names,
                 ), localized(
                     "Allow this port. A policy refers to the Pod's port, not the Service's.",
                     "이 포트를 허용하세요. 정책에는 Service가 아니라 Pod의 포트를 적습니다.",
@@ -268,9 +275,10 @@ def _pod_of(owner: Object) -> Object:
 
 def _ruling(
     application: OwnApplication, layout: ClusterLayout, direction: Direction, own: Object, other: Object | None,
-    ports: Sequence[Port],
+    ports: Sequence[Port], *, never_from: Sequence[selectors.LabelSelector] = (),
 ) -> _Ruling:
-    """Asks the policies of the Pod `own` about a connection on any of these ports. `other` is None if unknown."""
+    """Asks the policies of the Pod `own` about a connection on any of these ports. `other` is None if unknown; it is
+    then none of the Pods that the selectors in `never_from` choose."""
     policies = [each for each in layout.policies if direction in each.rules and each.selects(own)]
     if not policies or dig(own, "spec", "hostNetwork"):
         return _Ruling("yes", (), "")
@@ -278,11 +286,22 @@ def _ruling(
     answers: list[Admission] = []
     for rule in (rule for each in policies for rule in each.rules[direction]):
         if not rule.ports or any(port.matches(flow, target) for port in rule.ports for flow in flows):
-            answers += [_admits(application, peer, other, namespace_of(own)) for peer in rule.peers] or ["yes"]
+            answers += [
+                "no" if _admits_only(peer, never_from, own) else _admits(application, peer, other, namespace_of(own))
+                for peer in rule.peers
+            ] or ["yes"]
     is_open = "maybe" in answers or any(each["kind"].endswith("NetworkPolicy") for each in application.extras)
     policies.sort(key=lambda each: (not each.rules[direction], each.pods.matches({}), each.name))
     keys = tuple(map(_key_of, policies))
     return _Ruling("yes" if "yes" in answers else "maybe" if is_open else "no", keys, f"spec.{direction.lower()}")
+
+
+def _admits_only(peer: PeerRule, chosen: Sequence[selectors.LabelSelector], pod: Object) -> bool:
+    """Tells whether an entry of a rule is for this Pod, and demands everything that one of the selectors demands."""
+    if peer.pods is None or not peer.pods.matches(labels_of(pod)):
+        return False
+    demands = {*peer.pods.requirements}
+    return any(each.requirements and demands.issuperset(each.requirements) for each in chosen)
 
 
 def _admits(application: OwnApplication, peer: PeerRule, pod: Object | None, namespace: str) -> Admission:
