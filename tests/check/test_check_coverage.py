@@ -3,9 +3,15 @@
 import pickle
 
 import pytest
-from own_applications import budget, checked, other, prepared, service, sound, workload
+from own_applications import budget, calls, checked, ingress, other, prepared, service, sound, workload
 
 from orrery.bench.check_inputs import large_dump
+from orrery.check.formats.json_report import as_json
+from orrery.check.formats.junit import as_junit
+from orrery.check.formats.page import as_view
+from orrery.check.formats.sarif import as_sarif
+from orrery.check.formats.shared_text import ReportContext
+from orrery.check.formats.table import table_lines
 from orrery.check.input.documents import UnusableInput
 from orrery.check.settled_cluster import settle_first_placement
 
@@ -75,6 +81,26 @@ def test_falling_back_to_a_stand_in_leaves_the_callers_application_unchanged():
     before = pickle.loads(pickle.dumps(application))
     settled = settle_first_placement(application)
     assert application == before and settled.recipe.application.failed_starts
+
+
+@pytest.mark.integration
+def test_no_format_shows_a_pass_for_what_only_a_stand_in_has_passed():
+    reader = {"image": "busybox", "command": ["false"], "envFrom": [{"secretRef": {"name": "keys"}}]}
+    objects = *sound("web", **reader), *sound("front", **calls("web")), *sound("own"), ingress("web")
+    report = checked(*objects, quick=True)
+    assert {row.service: row.cells["rollout"].effect.text for row in (*report.rows, *report.routes)} == {
+        "default/web": "stand-in (not checked)", "default/front": "needs web (not checked)", "default/own": "ok",
+        "default/Ingress/to-web": "needs web (not checked)",
+    }
+    passing = {row.service for row in as_view(report, is_final=True).rows for cell in row.cells
+               if cell.effect.state == "ok"}
+    assert passing == {"default/own"}
+    context = ReportContext(["error"], lambda *_: "")
+    assert "<yellow>stand-in" in "".join(table_lines(report, context, 120, lambda text, hue: f"<{hue}>{text}"))
+    assert '"state": "stand-in"' in as_json(report, context)
+    assert "checked with stand-ins" in as_sarif(report, context)
+    junit = as_junit(report, context)
+    assert "service: default/own" in junit and junit.count('classname="service"') == 1 and "route:" not in junit
 
 
 @pytest.mark.integration

@@ -14,12 +14,14 @@ from orrery.run.trials.layout import ClusterLayout
 from orrery.run.trials.outcome import FailureOutcome, OutageStretch
 
 _LEVELS: dict[EffectState, int] = {
-    "not-tried": 0, "ok": 1, "unknown": 2, "partly": 3, "stuck": 4, "needs": 4, "down": 4
+    "not-tried": 0, "ok": 1, "stand-in": 2, "unknown": 3, "partly": 4, "stuck": 5, "needs": 5, "down": 5
 }
 Numbers = Mapping[tuple[Occasion, str, str], int]  # of findings: by occasion, Service or workload, and state
 
 
-def rows_of(placements: Sequence[TriedPlacement], diagnosed: Sequence[Diagnosed]) -> tuple[ServiceRow, ...]:
+def rows_of(
+    application: OwnApplication, placements: Sequence[TriedPlacement], diagnosed: Sequence[Diagnosed]
+) -> tuple[ServiceRow, ...]:
     """Returns a row for each Service. A defect that keeps one from working or recovering fills its whole row."""
     defects = [each.finding for each in diagnosed if not each.symptoms]
     broken = {name for each in defects for name in each.services}
@@ -44,8 +46,22 @@ def rows_of(placements: Sequence[TriedPlacement], diagnosed: Sequence[Diagnosed]
                     tried.layout, service, needs, outcome, Occasion(outcome.failure, tried.placement), numbers
                 )
                 cells[kind] = max((cells[kind], *found), key=_weight)
-        rows.append(ServiceRow(service, cells))
+        rows.append(ServiceRow(service, _with_stand_ins(application, judged[0].layout, service, cells)))
     return tuple(rows)
+
+
+def _with_stand_ins(
+    application: OwnApplication, layout: ClusterLayout, service: str, cells: dict[FailureKind, GridCell]
+) -> dict[FailureKind, GridCell]:
+    """Replaces "ok" if a program behind the Service, or behind one that it needs, failed to start and was replaced."""
+    for name in (service, *all_needs(layout, service)):
+        if any(key in application.failed_starts for key in layout.services[name].workloads):
+            effect = OutageEffect("stand-in", because="" if name == service else name)
+            return {
+                kind: cell._replace(effect=effect) if cell.effect.state == "ok" else cell
+                for kind, cell in cells.items()
+            }
+    return cells
 
 
 def _before_failures(service: str, needs: Sequence[str], defects: Sequence[CheckFinding]) -> GridCell:
@@ -61,9 +77,9 @@ def _before_failures(service: str, needs: Sequence[str], defects: Sequence[Check
 def _passed_on(cell: GridCell, service: str) -> GridCell:
     """Returns what a cell of a Service means for something that depends on that Service."""
     effect = cell.effect
-    if effect.state not in ("down", "partly"):
+    if effect.state not in ("down", "partly", "stand-in"):
         return cell
-    state: EffectState = "needs" if effect.state == "down" else "partly"
+    state: EffectState = "needs" if effect.state == "down" else effect.state
     return cell._replace(effect=effect._replace(state=state, because=effect.because or service))
 
 

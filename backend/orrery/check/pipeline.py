@@ -73,7 +73,7 @@ def _report(
     defects: Sequence[Defect], diagnosed: Sequence[Diagnosed],
 ) -> CheckReport:
     """Assembles a report whose findings have no fixes yet."""
-    rows, findings = rows_of(placements, diagnosed), tuple(each.finding for each in diagnosed)
+    rows, findings = rows_of(application, placements, diagnosed), tuple(each.finding for each in diagnosed)
     inventory = inventory_of(application, placements, defects, findings, rows)
     return CheckReport(
         application.name, len(placements[0].layout.nodes), len(placements),

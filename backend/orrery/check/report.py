@@ -23,9 +23,10 @@ _LEAD_S = 45  # before an outage: more than a grace period, and less than the wa
 
 class OutageEffect(NamedTuple):
     """What a failure does to a Service or a workload. In the states "needs" and "unknown", it depends on the Service
-    `because`, which is down or was not checked. "stuck" means that a drain, rollout or recovery never finishes, and
-    "ends" means that it does. `span_ns` is the longest duration, or None if there is no end. `times` counts the outages
-    during one failure."""
+    `because`, which is down or was not checked. "stand-in" means that nothing happens, but only a stand-in was tried,
+    here or behind `because`. "stuck" means that a drain, rollout or recovery never finishes, and "ends" means that it
+    does. `span_ns` is the longest duration, or None if there is no end. `times` counts the outages during one
+    failure."""
 
     state: EffectState = "ok"
     span_ns: int | None = 0
@@ -36,7 +37,7 @@ class OutageEffect(NamedTuple):
     def label(self) -> str:
         """Returns the first half of the description, such as "down"."""
         because = short_name(self.because)
-        if self.state in ("needs", "unknown"):
+        if self.state in ("needs", "unknown", "stand-in") and self.because:
             return localized("needs {name}", "{name} 필요", name=because)
         if self.span_ns is None and self.state in ("down", "partly"):
             lasting = localized("stays down", "계속 중단"), localized("stays partly down", "계속 일부 실패")
@@ -45,6 +46,7 @@ class OutageEffect(NamedTuple):
             "ok": localized("ok", "정상"), "not-tried": localized("not tried", "시도하지 않음"),
             "partly": localized("partly", "일부 실패"), "ends": localized("ends in", "완료"),
             "stuck": localized("never", "끝나지"), "down": localized("down", "중단"),
+            "stand-in": localized("stand-in", "대체 프로그램"),
         }[self.state]
 
     @property
@@ -52,7 +54,7 @@ class OutageEffect(NamedTuple):
         """Returns the second half of the description, such as "6 min"."""
         if self.state in ("ok", "not-tried"):
             return ""
-        if self.state in ("stuck", "unknown"):
+        if self.state in ("stuck", "unknown", "stand-in"):
             return localized("ends", "않음") if self.state == "stuck" else localized("(not checked)", "(검사하지 않음)")
         if self.span_ns is None:
             return localized("(stays down)", "(계속 중단)") if self.state == "needs" else ""

@@ -6,7 +6,7 @@ from pydantic import Field
 
 from orrery.records.base import DisplayText, Model
 
-EffectState = Literal["ok", "not-tried", "unknown", "partly", "ends", "stuck", "needs", "down"]
+EffectState = Literal["ok", "not-tried", "stand-in", "unknown", "partly", "ends", "stuck", "needs", "down"]
 Severity = Literal["error", "warning", "note"]
 MOST_SKIPPED_S = 3600
 

@@ -3106,7 +3106,7 @@ export interface EffectView {
   label: Words | string;
   length: Words | string;
   span_ns: number | null;
-  state: "ok" | "not-tried" | "unknown" | "partly" | "ends" | "stuck" | "needs" | "down";
+  state: "ok" | "not-tried" | "stand-in" | "unknown" | "partly" | "ends" | "stuck" | "needs" | "down";
 }
 /**
  * A failure to play on the page. The run opens `skip_s` seconds after the failure begins.

@@ -52,7 +52,8 @@ def as_junit(report: CheckReport, context: ReportContext) -> str:
         case(NOT_CHECKED, report.name, "failure", nothing_checked(report))
     for group, rows in (("service", report.rows), ("route", report.routes)):
         for row in rows:
-            if row.cells and not any(cell.finding or cell.effect.state == "unknown" for cell in row.cells.values()):
+            cells = row.cells.values()
+            if cells and not any(cell.finding or cell.effect.state in ("unknown", "stand-in") for cell in cells):
                 case(group, row.service)
     suite.attrib |= {
         "tests": str(len(suite)), "failures": str(len(suite.findall("*/failure"))), "errors": "0",

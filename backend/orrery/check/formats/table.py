@@ -22,7 +22,7 @@ from orrery.check.report import BaselineStatus, CheckFinding, CheckReport, GridC
 LONGEST_GRID = 60  # rows; a longer grid shows only the rows that have a finding
 _COLOURS = {
     "down": "red", "needs": "red", "stuck": "magenta", "partly": "yellow", "unknown": "yellow", "ok": "green",
-    "error": "red", "warning": "yellow", "+": "green", "-": "red",
+    "stand-in": "yellow", "error": "red", "warning": "yellow", "+": "green", "-": "red",
 }
 _BADGES = {"new": "NEW", "worse": "WORSE THAN THE BASELINE"}
 Paint = Callable[[str, str], str]  # styles a text with a colour or "bold"

@@ -49,6 +49,8 @@ export const check = {
   'check.clearInPart': 'No problems were found in the parts that could be checked. See “Not checked” for the rest.',
   'check.cell.ok': 'Every request was answered in all tests of this kind of failure.',
   'check.cell.not-tried': 'This kind of failure was not tested for this row.',
+  'check.cell.stand-in':
+    'A program that these requests need failed to start in the simulation. Only its stand-in passed the tests; see “Not checked”.',
   'check.cell.unknown': 'Requests depend on a Service that could not be checked, so the result is unknown.',
   'check.cell.unavoidable':
     'Until Kubernetes notices that a node is dead, it keeps sending requests to that node’s Pods. No manifest can prevent this, so it is not reported as a finding.',

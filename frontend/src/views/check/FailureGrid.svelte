@@ -112,6 +112,7 @@
   }
 
   [data-state='needs'],
+  [data-state='stand-in'],
   [data-state='unknown'],
   [data-state='not-tried'] {
     border-color: color-mix(in srgb, var(--hue) 35%, var(--ground));

@@ -17,7 +17,8 @@
     if (!place && !report.is_final) return 'check.unfinished';
     if (!place) return report.unchecked.length > 0 ? 'check.clearInPart' : 'check.allClear';
     const { state } = place.cell.effect;
-    if (state === 'ok' || state === 'not-tried' || state === 'unknown') return `check.cell.${state}` as const;
+    if (state === 'ok' || state === 'not-tried' || state === 'stand-in' || state === 'unknown')
+      return `check.cell.${state}` as const;
     return state === 'partly' && place.column < LOSSES ? 'check.cell.unavoidable' : 'check.cell.other';
   });
   const minutes = (ns: number) => `${Math.floor(ns / 60e9)}:${String(Math.floor(ns / 1e9) % 60).padStart(2, '0')}`;

@@ -6,6 +6,7 @@ const EFFECT_HUES: Record<EffectView['state'], string> = {
   ok: 'ok',
   ends: 'ok',
   'not-tried': 'muted',
+  'stand-in': 'muted',
   unknown: 'muted',
   partly: 'amber',
   stuck: 'violet',
