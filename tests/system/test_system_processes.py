@@ -11,6 +11,7 @@ import psutil
 import pytest
 from waiting import HANG_S, until, until_async
 
+from orrery.run.trials.forks import has_fork
 from orrery.runner.helper_process import HelperProcess
 from orrery.runner.private_files import append_to, replace_file
 from orrery.server.branches import watchdog
@@ -19,6 +20,7 @@ from orrery.system.locks import lock_folder
 from orrery.system.processes import kill
 
 SPIN, SLEEP = "while True: pass", "import threading; threading.Event().wait()"
+BUSY = f"import os; print(os.getpid(), flush=True)\n{SPIN}"
 HANGING = """
 from orrery.system import limits
 
@@ -67,12 +69,40 @@ def test_a_silent_process_is_ended_where_every_process_counts_as_running(code, i
 
 @pytest.mark.skipif(sys.platform != "win32", reason="elsewhere, a child exits when its connection closes")
 def test_a_busy_child_ends_with_its_killed_parent():
-    busy = f"import os; print(os.getpid(), flush=True)\n{SPIN}"
-    start = f"from orrery.system.processes import *; child = start_child([sys.executable, '-c', {busy!r}], stdout=-1)"
+    start = f"from orrery.system.processes import *; child = start_child([sys.executable, '-c', {BUSY!r}], stdout=-1)"
     with python(start, f"print(int(child.stdout.readline()), flush=True); {SLEEP}") as (process, number):
         child = psutil.Process(int(process.stdout.readline()))
         kill(number)
         until(lambda: not child.is_running())
+
+
+STARTS = {
+    "program": "from orrery.system.processes import *\n"
+               f"with tied_child([sys.executable, '-c', {BUSY!r}]) as child: child.wait()",
+    "pool": f"from orrery.cli.players import *; [*worker_pool(2).map(exec, [{BUSY!r}])]",
+    "fork": f"from orrery.run.trials.forks import *; in_fork(lambda: exec({BUSY!r}))",
+}
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize("kind", [kind for kind in STARTS if kind != "fork" or has_fork()])
+def test_no_worker_outlives_a_killed_command(kind):
+    def is_over(worker):
+        try:
+            return worker.status() == psutil.STATUS_ZOMBIE
+        except psutil.NoSuchProcess:
+            return True
+
+    with python("", STARTS[kind]) as (process, number):
+        assert int(process.stdout.readline()) != number
+        workers = psutil.Process(number).children(recursive=True)
+        kill(number)
+        try:
+            until(lambda: all(map(is_over, workers)))
+        finally:
+            for worker in workers:
+                kill(worker.pid)
+    assert workers
 
 
 @pytest.mark.parametrize(("work", "limits", "result"), [

@@ -17,6 +17,7 @@ from orrery.bench.check_inputs import dump_size, large_dump, shop
 from orrery.bench.measure import BenchRow
 from orrery.bench.server_processes import memory_mb
 from orrery.machinery.objects import Document
+from orrery.system.processes import tied_child
 
 LOOK_S = 1.0
 
@@ -51,7 +52,7 @@ def _cost(objects: Iterable[Document], *options: str) -> CheckCost:
         (file := Path(folder, "input.json")).write_text(json.dumps([*objects], indent=1))
         command = [sys.executable, "-m", "orrery.cli", "check", str(file), *options]
         before, begun_s, first_s, most_mb = os.times(), time.monotonic(), 0.0, 0.0
-        with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=progress) as process:
+        with tied_child(command, stdout=subprocess.DEVNULL, stderr=progress) as process:
             while process.poll() is None:
                 with suppress(psutil.NoSuchProcess):
                     top = psutil.Process(process.pid)

@@ -13,12 +13,13 @@ import tempfile
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
 from orrery.bench.etcd_speed import BATCH, CHANGES, CLIENTS, KEYS, READS, WATCHERS, WRITES, span
 from orrery.bench.ports import free_port
+from orrery.system.processes import tied_child
 
 READY_S = 20
 
@@ -135,9 +136,9 @@ def _three() -> Iterator[list[int]]:
     ports = [free_port() for _ in range(6)]
     names = ["m1", "m2", "m3"]
     cluster = ",".join(f"{name}=http://127.0.0.1:{ports[3 + i]}" for i, name in enumerate(names))
-    with tempfile.TemporaryDirectory(prefix="orrery-bench-etcd-") as folder:
-        running = [
-            subprocess.Popen(
+    with tempfile.TemporaryDirectory(prefix="orrery-bench-etcd-") as folder, ExitStack() as running:
+        for i, name in enumerate(names):
+            running.enter_context(tied_child(
                 [
                     binary, "--name", name, "--data-dir", f"{folder}/{name}", "--initial-cluster", cluster,
                     "--listen-client-urls", f"http://127.0.0.1:{ports[i]}",
@@ -146,16 +147,8 @@ def _three() -> Iterator[list[int]]:
                     "--initial-advertise-peer-urls", f"http://127.0.0.1:{ports[3 + i]}", "--log-level", "error",
                 ],
                 stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-            )
-            for i, name in enumerate(names)
-        ]
-        try:
-            yield ports[:3]
-        finally:
-            for process in running:
-                process.kill()
-            for process in running:
-                process.wait(10)
+            ))
+        yield ports[:3]
 
 
 def _binary(program: str | None) -> str:

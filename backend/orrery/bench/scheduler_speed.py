@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import json
 import os
-import subprocess
 import sys
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
@@ -18,6 +17,7 @@ from orrery.bench import scheduler_templates as templates
 from orrery.bench.measure import resident_bytes
 from orrery.bench.scheduler_workloads import WORKLOADS, CreateNodes, CreatePods, Workload
 from orrery.runner.collector import collect_rarely
+from orrery.system.processes import run_child
 
 LIMIT_S = 60.0  # CPU seconds for each measurement; then the Pods scheduled so far count
 ALL_NODES = 100  # percentageOfNodesToScore: no sampling
@@ -100,10 +100,11 @@ def memory_workload(scale: float) -> Workload:
 
 def memory_bytes(scale: float) -> int:
     """The memory of a separate process that has them all."""
-    ran = subprocess.run(
-        [sys.executable, "-m", __name__, str(scale)], check=True, capture_output=True, text=True,
+    ran = run_child(
+        [sys.executable, "-m", __name__, str(scale)],
         env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)},
     )
+    ran.check_returncode()
     held: int = json.loads(ran.stdout)
     return held
 

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from orrery.bench.ports import free_port
+from orrery.system.processes import run_child, tied_child
 
 PATIENCE_S = 180.0
 
@@ -64,7 +65,7 @@ class Server:
 def command_s(*arguments: str) -> float:
     """Runs a command of `orrery`, and returns its seconds. Raises OSError if it fails."""
     begun_s = time.monotonic()
-    done = subprocess.run([sys.executable, "-m", "orrery.cli", *arguments], capture_output=True, text=True, check=False)
+    done = run_child([sys.executable, "-m", "orrery.cli", *arguments])
     if done.returncode:
         raise OSError(done.stderr.strip().rpartition("\n")[2])
     return time.monotonic() - begun_s
@@ -73,7 +74,9 @@ def command_s(*arguments: str) -> float:
 @contextlib.contextmanager
 def server(config: str | None = None, arguments: Sequence[str] = ()) -> Iterator[Server]:
     """A server with a cluster of this YAML, or the default one. Raises OSError where none comes up."""
-    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:  # a run may still write for a moment
+    with contextlib.ExitStack() as stack:
+        # A run may still write for a moment.
+        folder = stack.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
         port, kube_port = free_port(), free_port()
         arguments = [*arguments, "--port", str(port), "--kube-port", str(kube_port), "--etcd-ports", "off"]
         if config is not None:
@@ -82,10 +85,10 @@ def server(config: str | None = None, arguments: Sequence[str] = ()) -> Iterator
             arguments += ["--config", str(file)]
         printed = Path(folder) / "output"
         with printed.open("wb") as output:
-            process = subprocess.Popen(
+            process = stack.enter_context(tied_child(
                 [sys.executable, "-m", "orrery.cli", "serve", *arguments],
                 env={**os.environ, "ORRERY_STATE": folder, "XDG_DATA_HOME": folder}, stdout=output, stderr=output,
-            )
+            ))
         try:
             address = f"http://127.0.0.1:{port}"
             for _ in range(round(10 * PATIENCE_S)):
@@ -100,8 +103,5 @@ def server(config: str | None = None, arguments: Sequence[str] = ()) -> Iterator
             yield Server(address, printed.read_text, process.pid)
         finally:
             process.terminate()
-            try:
+            with contextlib.suppress(subprocess.TimeoutExpired):  # it still answers a crowd, and is killed
                 process.wait(30)
-            except subprocess.TimeoutExpired:  # it still answers a crowd: what it says is of no use any more
-                process.kill()
-                process.wait()

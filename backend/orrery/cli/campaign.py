@@ -1,13 +1,13 @@
 """Runs simulation tests for many seeds on several cores."""
 
 import importlib
-import signal
 import time
 from collections.abc import Callable, Iterator
-from concurrent.futures import FIRST_COMPLETED, Executor, Future, ProcessPoolExecutor, wait
+from concurrent.futures import FIRST_COMPLETED, Executor, Future, wait
 from dataclasses import dataclass, field
 from types import ModuleType
 
+from orrery.cli.players import worker_pool
 from orrery.simtest.outcome import SeedOutcome, SeedTotals
 
 PROFILES = {
@@ -52,7 +52,7 @@ class Campaign:
             for seed in range(self.first, self.first + self.seeds):
                 yield work(self.profile, self.members, seed, 1)
             return
-        with self.executor or ProcessPoolExecutor(self.jobs, initializer=_ignore_interrupts) as pool:
+        with self.executor or worker_pool(self.jobs) as pool:
             waiting: dict[Future[tuple[list[SeedOutcome], float]], int] = {}
             following, end, batch = self.first, self.first + self.seeds, 1
             try:
@@ -81,7 +81,3 @@ def work(profile: str, members: int, first: int, count: int) -> tuple[list[SeedO
     run = module(profile).run
     outcomes = [run(seed, members) for seed in range(first, first + count)]
     return outcomes, time.process_time() - begin_s
-
-
-def _ignore_interrupts() -> None:
-    signal.signal(signal.SIGINT, signal.SIG_IGN)

@@ -4,7 +4,7 @@ import math
 import os
 from collections import deque
 from collections.abc import Callable, Sequence
-from concurrent.futures import FIRST_COMPLETED, Executor, Future, ProcessPoolExecutor, ThreadPoolExecutor, wait
+from concurrent.futures import FIRST_COMPLETED, Executor, Future, ThreadPoolExecutor, wait
 from concurrent.futures.process import BrokenProcessPool
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -12,7 +12,7 @@ from functools import partial
 from typing import NamedTuple
 
 from orrery.cli.grades import GradedFile
-from orrery.cli.players import start_worker
+from orrery.cli.players import worker_pool
 from orrery.cli.progress import Progress
 from orrery.run.trials.forks import CopyLost, has_fork, in_fork
 from orrery.runner.collector import collect_rarely
@@ -89,7 +89,7 @@ def grade_all(
 
 def _local_pool(jobs: int) -> Executor:
     """Returns processes that fork for each attempt, or else threads that start a new interpreter for each."""
-    return ProcessPoolExecutor(jobs, initializer=start_worker) if has_fork() else ThreadPoolExecutor(jobs)
+    return worker_pool(jobs) if has_fork() else ThreadPoolExecutor(jobs)
 
 
 def _replays(file: GradedFile) -> deque[_Replay]:

@@ -21,7 +21,7 @@ import psutil
 from orrery.runner.private_files import write_all
 from orrery.system.browsers import BROWSERS, INSTALL_BROWSER, with_devtools_pipes
 from orrery.system.files import remove_folder
-from orrery.system.processes import family_of, start_child
+from orrery.system.processes import family_of, tied_child
 
 LONGEST_S = 900.0
 START_S = 60.0
@@ -203,7 +203,7 @@ def started(command: Sequence[str], **streams: Any) -> Iterator[tuple["subproces
     """Yields a process and the file that holds its stderr. Afterwards, stops the process and its descendants."""
     with (
         _scratch_folder() as folder, (folder / "errors").open("wb") as errors,
-        start_child(command, stderr=errors, **streams) as process,
+        tied_child(command, stderr=errors, **streams) as process,
     ):
         try:
             yield process, Path(errors.name)

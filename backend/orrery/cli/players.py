@@ -1,6 +1,9 @@
-"""Processes that play scenes and lessons for a command."""
+"""The worker processes of a command, which play scenes, lessons, attempts or seeds."""
 
+import multiprocessing
+import os
 import signal
+import threading
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from typing import TypeVar
@@ -21,13 +24,26 @@ def play_all(play: Callable[[Task], Result], tasks: Sequence[Task]) -> Iterator[
     if workers <= 1:
         yield from map(play, tasks)
         return
-    pool = ProcessPoolExecutor(workers, initializer=start_worker)
+    pool = worker_pool(workers)
     try:
         yield from pool.map(play, tasks)
     finally:
         pool.shutdown(cancel_futures=True)
 
 
-def start_worker() -> None:
+def worker_pool(workers: int) -> ProcessPoolExecutor:
+    """Returns processes that leave Ctrl-C to the command, and end with it even if it is killed."""
+    return ProcessPoolExecutor(workers, initializer=_start_worker)
+
+
+def _start_worker() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     ignore_ended_clusters()
+    threading.Thread(target=_exit_after_command, daemon=True).start()
+
+
+def _exit_after_command() -> None:
+    command = multiprocessing.parent_process()
+    assert command is not None
+    command.join()
+    os._exit(1)

@@ -10,6 +10,7 @@ import time
 
 from orrery.check.copiers import LocalCopier
 from orrery.check.page_requests import answer_check
+from orrery.run.trials.forks import end_with_parent
 from orrery.runner.collector import collect_rarely, ignore_ended_clusters
 from orrery.runner.cores import usable_cores
 from orrery.system.limits import limit_memory
@@ -27,6 +28,7 @@ def _send(line: str) -> None:
 
 
 if __name__ == "__main__":
+    end_with_parent(os.getppid())
     lower_priority(NICENESS)
     logging.getLogger("orrery.run").disabled = True  # the page says that a copy has failed
     limit_memory(int(sys.argv[1]))

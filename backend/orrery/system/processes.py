@@ -4,8 +4,8 @@ import os
 import signal
 import subprocess
 import sys
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
 from typing import Any, NamedTuple
 
 import psutil
@@ -19,7 +19,7 @@ class ProcessActivity(NamedTuple):
 
 
 def start_child(command: Sequence[str], **options: Any) -> "subprocess.Popen[bytes]":
-    """Starts a process. On Windows it ends with this one; elsewhere it must exit when its connection closes."""
+    """Starts a process that exits by itself when its connection closes. On Windows it is killed with this one."""
     if sys.platform == "win32":
         from orrery.system.windows_job import add_to_job
 
@@ -28,6 +28,29 @@ def start_child(command: Sequence[str], **options: Any) -> "subprocess.Popen[byt
         add_to_job(child.pid)
         return child
     return subprocess.Popen(command, **options)
+
+
+@contextmanager
+def tied_child(command: Sequence[str], **options: Any) -> "Iterator[subprocess.Popen[Any]]":
+    """Yields a process that ends with the block, and also if this process is killed."""
+    with start_child(command, **options) as child, ExitStack() as ending:
+        ending.callback(child.kill)
+        if sys.platform != "win32":
+            # A shell waits for the end of a pipe that only this process has. Its own session keeps Ctrl-C away from it.
+            watcher = ending.enter_context(subprocess.Popen(
+                ["/bin/sh", "-c", f"read line; kill {child.pid}"], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL,
+                stderr=subprocess.DEVNULL, start_new_session=True,
+            ))
+            ending.callback(watcher.kill)
+        yield child
+
+
+def run_child(command: Sequence[str], given: str = "", **options: Any) -> "subprocess.CompletedProcess[str]":
+    """Runs a `tied_child` with this input, and returns its exit code and its output."""
+    pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+    with tied_child(command, encoding="utf-8", errors="replace", **pipes, **options) as child:
+        output, errors = child.communicate(given)
+    return subprocess.CompletedProcess(command, child.returncode, output, errors)
 
 
 def family_of(process: int) -> "list[psutil.Process]":

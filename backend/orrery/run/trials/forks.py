@@ -17,6 +17,7 @@ from orrery.kernel import localized
 
 log = logging.getLogger("orrery.run")
 T = TypeVar("T")
+LOOK_S = 0.25  # between two looks for the parent
 COPY_LOST = localized("the copy of the cluster has failed", "클러스터 복사본이 실패했습니다")
 
 
@@ -54,6 +55,17 @@ def resume_in_fork(key: str) -> None:
         raise Resumed(key)
 
 
+def end_with_parent(parent: int) -> None:
+    """Makes this process exit when its parent has ended, even in the middle of its work. It needs no thread, so the
+    process can still fork. Not for Windows."""
+    def look(*_: object) -> None:
+        if os.getppid() != parent:
+            os._exit(1)
+
+    signal.signal(signal.SIGALRM, look)
+    signal.setitimer(signal.ITIMER_REAL, LOOK_S, LOOK_S)
+
+
 def in_fork(work: Callable[[], T]) -> T:
     """Does `work` in a fork, and waits for its result. Raises CopyLost."""
     return next(in_forks([work], 1))[1]
@@ -67,7 +79,7 @@ def in_forks(works: Iterable[Callable[[], T]], at_once: int) -> Iterator[tuple[i
         while True:
             for position, work in islice(waiting, at_once - len(running)):
                 reading, writing = os.pipe()
-                running[reading] = position, fork(partial(_answer, work, reading, writing)), []
+                running[reading] = position, fork(partial(_answer, work, os.getpid(), reading, writing)), []
                 os.close(writing)
             if not running:
                 return
@@ -92,8 +104,9 @@ def in_forks(works: Iterable[Callable[[], T]], at_once: int) -> Iterator[tuple[i
             _reap(child, reading)
 
 
-def _answer(work: Callable[[], object], reading: int, writing: int) -> None:
+def _answer(work: Callable[[], object], parent: int, reading: int, writing: int) -> None:
     """Does `work` in the fork, and sends its result to the parent through the pipe."""
+    end_with_parent(parent)
     os.close(reading)
     with open(writing, "wb") as pipe:
         pipe.write(pickle.dumps(work()))

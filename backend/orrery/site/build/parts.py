@@ -3,7 +3,6 @@
 
 import hashlib
 import shutil
-import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Sequence
@@ -12,6 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from orrery.server.classroom.section_cache import cache_folder
+from orrery.system.processes import run_child
 
 LOCKS = Path(__file__).parent / "locks"
 # as the Pyodide in the lock file wants them
@@ -99,7 +99,7 @@ def _node_and_npm() -> tuple[Path, Path]:
 
 
 def _output(command: Sequence[str | Path], failure: str, *, given: str = "") -> str:
-    done = subprocess.run(command, input=given, capture_output=True, encoding="utf-8", errors="replace", check=False)
+    done = run_child([*map(str, command)], given)
     if done.returncode:
         told = [line.strip() for line in done.stderr.splitlines() if line.strip() and "complete log" not in line]
         # npm gives the cause first, and Python last.
