@@ -132,6 +132,29 @@ def test_an_eviction_deletes_gracefully(lab: Lab) -> None:
     assert lab.ok("GET", f"{PODS}/web")["metadata"]["deletionGracePeriodSeconds"] == 30
 
 
+def test_an_eviction_waits_until_the_budget_status_is_that_of_its_latest_spec(lab: Lab) -> None:
+    budgets = "/apis/policy/v1/namespaces/default/poddisruptionbudgets"
+    bound(lab)
+    running = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
+    lab.ok("PATCH", f"{PODS}/web/status", {"status": running}, content_type=MERGE)
+    lab.ok("POST", budgets, {
+        "apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "all"},
+        "spec": {"selector": {}, "maxUnavailable": 1},
+    })
+    lab.ok("PATCH", f"{budgets}/all", {"spec": {"maxUnavailable": 2}}, content_type=MERGE)
+
+    def evict(observed: int) -> tuple[int, str]:
+        status = {"observedGeneration": observed, "disruptionsAllowed": 1}
+        lab.ok("PATCH", f"{budgets}/all/status", {"status": status}, content_type=MERGE)
+        lab.settle()
+        response = lab.call("POST", f"{PODS}/web/eviction", {"metadata": {"name": "web"}})
+        return response.code, str(response.body)
+
+    code, body = evict(observed=1)
+    assert code == 429 and "budget all is still being processed" in body
+    assert evict(observed=2)[0] == 201
+
+
 def test_a_deletion_based_on_a_stale_cache_is_retried_with_the_current_object(lab: Lab) -> None:
     two = Lab(servers=2)
     two.ok("POST", CONFIGMAPS, config_map())
