@@ -80,3 +80,9 @@ def test_the_right_answer_is_not_usually_in_one_place():
 
 def _prose(text):
     return re.sub(r"```.*?```|`[^`]*`", "", text, flags=re.DOTALL)
+
+
+def test_a_mistake_in_the_last_command_suggests_undo_only_if_that_command_changed_something():
+    mistakes = [each for chapter in built_in_chapters() for step in chapter.steps for each in step.mistakes]
+    undone = [each.when for each in mistakes if "**Undo**" in in_both(each.say).en and "last." in each.when]
+    assert undone and [when for when in undone if not when.startswith("last.changed && ")] == []

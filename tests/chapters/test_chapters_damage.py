@@ -201,6 +201,18 @@ def test_a_solution_may_use_a_variable_from_an_earlier_step():
     assert learner.step.damage.back_to == 0
 
 
+def test_undo_is_suggested_only_for_a_command_that_has_changed_something():
+    (chapter,) = read(OWN.replace("Crash a worker.", '"Write `KEY: VALUE`."')).lesson.exercises.values()
+    learner = Learner(chapter).reach("click")
+    for line, is_change in [
+        ("kubectl label cm a KEY=VALUE", True), ("kubectl label cm a KEY=VALUE", False),
+        ("kubectl label pod NAME app-", False), ("kubectl label cm a b=c; kubectl get pod NAME", True),
+    ]:
+        learner.terminal.run(line)
+        remark = learner.step.remark
+        assert "placeholder" in remark.en and ("Undo" in remark.en) == ("되돌리기" in remark.ko) == is_change, line
+
+
 def test_a_placeholder_is_noticed_in_a_file_and_in_a_command_that_succeeds():
     (chapter,) = read(OWN.replace("Crash a worker.", '"Write `KEY: VALUE`."')).lesson.exercises.values()
     learner = Learner(chapter).reach("click")

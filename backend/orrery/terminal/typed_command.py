@@ -11,11 +11,12 @@ MOST_FILES = 100  # a command that writes more counts as a change
 class TypedCommand:
     """`status`: None while it runs. `is_of_person`: it was typed in a page. `succeeded`: the last program that has
     ended with 0, with its arguments. `on_change` is called when a program has ended so, and when the command has ended.
-    `must_finish`: its session is not closed for lack of an observer."""
+    `must_finish`: its session is not closed for lack of an observer. `is_change`: an exercise has seen it change
+    something, so it can be undone."""
 
     def __init__(self, session: int, line: str, *, is_of_person: bool) -> None:
         self.session, self.line, self.is_of_person = session, line, is_of_person
-        self.must_finish = False
+        self.must_finish = self.is_change = False
         self.status: int | None = None
         self.succeeded = ""
         self.on_change: list[Callable[[], object]] = []

@@ -23,15 +23,17 @@ def shown_in(step: ChapterStep) -> frozenset[str]:
     return shown - literal
 
 
-def left_in_line(line: str, among: Collection[str]) -> Words | None:
-    if not _SEARCHES.search(line) and (word := _first(line, among)):
-        return words(localized(
-            "`{word}` is a placeholder. Run the command again with the real value. If it already created something, "
-            "press **Undo** first.",
-            "`{word}` 부분은 빈칸 표시입니다. 실제 값을 넣고 다시 실행하세요. 이미 무언가 만들어졌다면 먼저 "
-            "**되돌리기**를 누르세요.", word=word,
-        ))
-    return None
+def left_in_line(line: str, among: Collection[str], is_change: bool) -> Words | None:
+    """Suggests Undo only if the line has changed something, because Undo would otherwise revert an earlier command."""
+    if _SEARCHES.search(line) or not (word := _first(line, among)):
+        return None
+    return words(localized(
+        "`{word}` is a placeholder. Press **Undo**, and then run the command again with the real value.",
+        "`{word}` 부분은 빈칸 표시입니다. **되돌리기**를 누른 뒤 실제 값을 넣고 다시 실행하세요.", word=word,
+    ) if is_change else localized(
+        "`{word}` is a placeholder. Run the command again with the real value.",
+        "`{word}` 부분은 빈칸 표시입니다. 실제 값을 넣고 다시 실행하세요.", word=word,
+    ))
 
 
 def left_in_files(files: Mapping[str, str], among: Collection[str]) -> Words | None:

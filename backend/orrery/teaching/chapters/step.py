@@ -52,9 +52,10 @@ class StepProgress:
 
     def last(self) -> dict[str, Any]:
         if not self.commands:
-            return {"ok": False, "output": "", "line": ""}
+            return {"ok": False, "output": "", "line": "", "changed": False}
         command = self.commands[-1]
-        return {"ok": command.status == 0, "output": _COLOURS.sub("", command.output), "line": command.line}
+        output = _COLOURS.sub("", command.output)
+        return {"ok": command.status == 0, "output": output, "line": command.line, "changed": command.is_change}
 
     def printed(self) -> str:
         return _COLOURS.sub("", "\n".join(each.output for each in self.commands))
@@ -118,11 +119,13 @@ class StepProgress:
             return not_checked(self.error)
         last, shown = self.commands[-1] if self.commands else None, self._placeholders
         left = placeholders.left_in_files(self._home_files(), shown) if last is not None else None
-        if left or (last is not None and (left := placeholders.left_in_line(last.line, shown))):
+        if left or (last is not None and (left := placeholders.left_in_line(last.line, shown, last.is_change))):
             return left
         if (own := self.own_mistake()) is not None:
             return self._filled(self.step.mistakes[own].say)
-        return answer_to(last.line, last.status, last.output) if last and self.state == "working" else None
+        if last is None or self.state != "working":
+            return None
+        return answer_to(last.line, last.status, last.output, is_change=last.is_change)
 
     def _is_true(self, condition: str) -> bool:
         try:

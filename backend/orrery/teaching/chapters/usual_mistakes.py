@@ -125,11 +125,11 @@ _ANSWERS = {
 }
 
 
-def answer_to(line: str, status: int | None, output: str) -> Words | None:
+def answer_to(line: str, status: int | None, output: str, *, is_change: bool = False) -> Words | None:
     """None if the command has not failed, or in a way that is not known here."""
     if not status or status == INTERRUPTED:
         return None
-    if left := placeholders.left_in_line(line, placeholders.WORDS.split("|")):
+    if left := placeholders.left_in_line(line, placeholders.WORDS.split("|"), is_change):
         return left
     for pattern, answer in _OF_LINE.items():
         if found := re.search(pattern, line.strip()[:2000]):

@@ -142,6 +142,8 @@ class StudentActions:
     def _keep(self, action: StudentAction) -> None:
         if not any(action is each for each in self.kept):
             self.kept = deque(sorted((*self.kept, action), key=lambda each: each.t_ns), KEPT)
+        for command, own in self._running.values():
+            command.is_change |= own is action
         self._tell(action)
 
 

@@ -51,7 +51,7 @@ SCHEMAS: dict[str, Schema] = {
     "components": _map(_name("component"), _fields(running=BOOL, ready=BOOL)),
     "leaders": _fields(etcd=_HOST, scheduler=_HOST, controllerManager=_HOST),
     "etcd": _fields(term=NUMBER, members=_list(_HOST), followers=_list(_HOST)),
-    "last": _fields(ok=BOOL, output=TEXT, line=TEXT), "printed": TEXT, "home": _map(TEXT, TEXT),
+    "last": _fields(ok=BOOL, output=TEXT, line=TEXT, changed=BOOL), "printed": TEXT, "home": _map(TEXT, TEXT),
     "seconds": NUMBER, "requests": _fields(ok=NUMBER, failed=NUMBER),
     "work": _fields(**dict.fromkeys(_ROLES, _fields(busy=NUMBER, share={"type": "number"}))),
 }

@@ -67,7 +67,7 @@ steps:
       en: "Failed requests in this step: ${{ traffic.visitors.failed }}"
       ko: "이 단계에서 실패한 요청: ${{ traffic.visitors.failed }}개"
     mistakes:
-      - when: last.line.contains('poweroff') && !last.line.contains(saved.node)
+      - when: last.changed && last.line.contains('poweroff') && !last.line.contains(saved.node)
         say:
           en: "That switched off the wrong machine: the shop is not running there. Press **Undo**."
           ko: 쇼핑몰이 없는 다른 머신을 껐습니다. **되돌리기**를 누르세요.

@@ -115,7 +115,7 @@ steps:
           en: The Pod exists, but its image does not. Press **Undo** and copy the image name exactly.
           ko: Pod는 생겼지만 그런 이미지는 없습니다. 터미널의 **되돌리기**를 누르고 이미지 이름을 정확히 입력하세요.
         example: [kubectl run shop --image=ngnix:1.27]
-      - when: last.output.matches('^pod/.* created') && !('pods/shop' in objects)
+      - when: last.changed && last.output.matches('^pod/.* created') && !('pods/shop' in objects)
         say:
           en: That started a Pod with a different name. Press **Undo** and name it `shop`.
           ko: 다른 이름의 Pod가 생겼습니다. 터미널의 **되돌리기**를 누르고 이름을 `shop`으로 하세요.

@@ -278,7 +278,7 @@ steps:
       objects['nodes/worker-2'].spec.taints.exists(each,
       each.key == 'for' && each.value == 'cache' && each.effect == 'NoSchedule')
     mistakes:
-      - when: last.output.contains('tainted')
+      - when: last.changed && last.output.contains('tainted')
         say:
           en: That taint has the wrong node, key, value or effect. Press **Undo** and copy the command exactly.
           ko: 테인트의 노드, 키, 값, 효과 중 하나가 다릅니다. **되돌리기**를 누르고 그대로 입력하세요.

@@ -88,7 +88,7 @@ steps:
           en: The Service exists, but nginx does not listen on that port. Press **Undo** and use 80.
           ko: Service는 생겼지만 nginx는 그 포트를 쓰지 않습니다. **되돌리기**를 누르고 80을 쓰세요.
         example: [kubectl expose deployment shop --port=8080]
-      - when: last.output.matches('^service/.* (exposed|created)') && !('services/shop' in objects)
+      - when: last.changed && last.output.matches('^service/.* (exposed|created)') && !('services/shop' in objects)
         say:
           en: That Service has a different name. Press **Undo** and name it `shop`.
           ko: Service의 이름이 다릅니다. **되돌리기**를 누르고 이름을 `shop`으로 하세요.
@@ -111,7 +111,7 @@ steps:
     type: ["kubectl run visitors --image=orrery/visitors -- http://shop"]
     until: traffic.visitors.ok >= 6
     mistakes:
-      - when: last.output.matches('^pod/.* created') && !('pods/visitors' in objects)
+      - when: last.changed && last.output.matches('^pod/.* created') && !('pods/visitors' in objects)
         say:
           en: That Pod has a different name. Press **Undo** and name it `visitors`.
           ko: Pod의 이름이 다릅니다. **되돌리기**를 누르고 이름을 `visitors`로 하세요.
@@ -241,7 +241,7 @@ steps:
     solution: [kubectl set selector service shop app=shop]
     accepts: [[kubectl delete service shop, kubectl expose deployment shop --port=80]]
     mistakes:
-      - when: last.output.contains('labeled')
+      - when: last.changed && last.output.contains('labeled')
         say:
           en: >-
             That relabelled the existing Pods, but new Pods get their labels from the template. Press **Undo** and fix
