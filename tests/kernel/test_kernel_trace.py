@@ -2,12 +2,22 @@
 
 import pytest
 
-from orrery.kernel.trace import json_of
+from orrery.kernel import localized
+from orrery.kernel.trace import Cause, TraceEvent, WithoutSentences, event, json_of, plain
 
 
-def test_a_body_with_an_integer_beyond_64_bits_appears_as_text() -> None:
-    assert json_of({"replicas": 2**64 - 1}) == b'{"replicas":18446744073709551615}'
-    assert json_of({"replicas": 2**64}) == b"\"{'replicas': 18446744073709551616}\""
+@event("Asked")
+class Asked(TraceEvent):
+    amounts: object
+
+
+def test_an_integer_beyond_64_bits_changes_nothing_else_in_a_line() -> None:
+    def line(amount, plain):
+        others = (Cause(1, 2), b"text", localized("a sentence"), 0.5, True, None, {3: Asked(amounts=())})
+        return Asked(amounts={"memory": [amount], "others": others}).line(plain)
+
+    for each in (plain, WithoutSentences()):
+        assert line(-(10**40), each) == line(777, each).replace(b"777", b"%d" % -(10**40))
 
 
 def test_sets_have_no_order_and_are_refused() -> None:

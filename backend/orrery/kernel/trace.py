@@ -11,6 +11,7 @@ are called. Sentences for people (`localized`) are in the trace but not in the d
 import dataclasses
 import hashlib
 from collections.abc import Callable, Collection
+from enum import Enum
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, TypeVar, dataclass_transform, overload
 
@@ -104,7 +105,7 @@ class TraceEvent:
 
     def line(self, plain: Plain = plain) -> bytes:
         """Its line in the trace, which ends with a line feed."""
-        return self.HEAD + orjson.dumps(self, default=plain, option=_OPTIONS | orjson.OPT_APPEND_NEWLINE)[1:]
+        return self.HEAD + json_of(self, plain, orjson.OPT_APPEND_NEWLINE)[1:]
 
 
 @event("FlowStarted")
@@ -127,14 +128,31 @@ class LogLine(TraceEvent):
 _OPTIONS = orjson.OPT_NON_STR_KEYS | orjson.OPT_PASSTHROUGH_SUBCLASS
 
 
-def json_of(value: object, plain: Plain = plain) -> bytes:
-    """A value as it appears in a line. One with an integer beyond 64 bits, which a plugin may send, appears as text."""
+def json_of(value: object, plain: Plain = plain, option: int = 0) -> bytes:
+    """Encode a value as it appears in a line. Integers may have any size, because people ask for any amount."""
     try:
-        return orjson.dumps(value, default=plain, option=_OPTIONS)
+        return orjson.dumps(value, plain, _OPTIONS | option)
     except TypeError as error:
         if "64-bit" not in str(error):
             raise
-        return orjson.dumps(repr(value))
+        return orjson.dumps(_with_encoded_integers(value, plain), plain, _OPTIONS | option)
+
+
+def _with_encoded_integers(value: Any, plain: Plain) -> object:
+    """Return a copy in which the integers are JSON already: orjson refuses those beyond 64 bits."""
+    kind = type(value)
+    if kind is int:
+        return orjson.Fragment(b"%d" % value)
+    if kind is dict:
+        return {key: _with_encoded_integers(item, plain) for key, item in value.items()}
+    if kind in (list, tuple):
+        return [_with_encoded_integers(item, plain) for item in value]
+    if dataclasses.is_dataclass(kind):
+        names = (field.name for field in dataclasses.fields(kind) if not field.name.startswith("_"))
+        return {name: _with_encoded_integers(getattr(value, name), plain) for name in names}
+    if value is None or kind in (str, float, bool, orjson.Fragment) or isinstance(value, Enum):
+        return value
+    return _with_encoded_integers(plain(value), plain)
 
 
 # about ten consecutive events contain the same value: it is proposed, appended, applied and watched

@@ -1,6 +1,7 @@
 """Timestamps as the API writes them, and durations as Go reads and writes them and as kubectl prints them.
 
-Instants are integers: nanoseconds since 1970 (``unix_ns``). No clock is read here.
+Instants are integers: nanoseconds since 1970 (``unix_ns``). One outside the years 1 to 9999 is written as the nearest
+instant inside them. No clock is read here.
 """
 
 from __future__ import annotations
@@ -11,7 +12,8 @@ from functools import lru_cache
 
 _SECOND_NS = 1_000_000_000
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
-_RFC3339 = re.compile(r"(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9})\d*)?([Zz]|[+-]\d\d:\d\d)")
+_FIRST_S, _LAST_S = -62_135_596_800, 253_402_300_799  # of the years 1 and 9999
+_RFC3339 = re.compile(r"(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9})\d*)?([Zz]|[+-]\d\d:\d\d)", re.A)
 
 
 def format_time(unix_ns: int) -> str:
@@ -33,12 +35,16 @@ def format_nano_time(unix_ns: int) -> str:
 
 def format_date(unix_ns: int) -> str:
     """RFC 1123, as ``kubectl describe`` prints it: ``Tue, 24 Nov 2026 11:47:13 +0000``."""
-    return (_EPOCH + timedelta(seconds=unix_ns // _SECOND_NS)).strftime("%a, %d %b %Y %H:%M:%S +0000")
+    return _moment(unix_ns // _SECOND_NS).strftime("%a, %d %b %Y %H:%M:%S +0000")
 
 
 @lru_cache(maxsize=64)  # many calls are within the same second
 def _second(unix_s: int) -> str:
-    return (_EPOCH + timedelta(seconds=unix_s)).isoformat()[:-6]
+    return _moment(unix_s).isoformat()[:-6]
+
+
+def _moment(unix_s: int) -> datetime:
+    return _EPOCH + timedelta(seconds=max(_FIRST_S, min(unix_s, _LAST_S)))
 
 
 @lru_cache(maxsize=1024)  # an object keeps most of its timestamps when it changes
@@ -56,6 +62,15 @@ def parse_time(text: str) -> int:
         seconds += offset_s if zone[0] == "-" else -offset_s
     fraction = (match[7] or "").ljust(9, "0")
     return seconds * _SECOND_NS + int(fraction or 0)
+
+
+def is_time(text: str) -> bool:
+    """Whether the text is an RFC 3339 timestamp."""
+    try:
+        parse_time(text)
+    except ValueError:
+        return False
+    return True
 
 
 def human_duration(duration_ns: int) -> str:
