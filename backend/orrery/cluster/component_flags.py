@@ -20,6 +20,7 @@ from orrery.cluster.feature_flags import feature_flags, runtime_config
 from orrery.cluster.named_files import NamedFiles
 from orrery.cluster.tls_flags import tls_flags
 from orrery.kernel import HOUR, MINUTE, SECOND
+from orrery.machinery.digits import is_decimal
 
 MANAGER_SPANS = {
     "node-monitor-period": "node_monitor_period_ns", "node-monitor-grace-period": "node_monitor_grace_period_ns",
@@ -80,7 +81,7 @@ def _threshold(found: Field) -> int:
 
 def _number(found: Field) -> int:
     text = found.text()
-    if not text.isdecimal() or len(text) > 6:
+    if not is_decimal(text) or len(text) > 6:
         raise found.error(f'{found.value!r} is not a number; for example, write "400"')
     return int(text)
 
@@ -97,7 +98,7 @@ def _audit(arguments: Mapping[str, Field], audit: AuditConfig, files: NamedFiles
     for flag, attribute in AUDIT_NUMBERS.items():
         value = arguments.get(flag)
         if value is not None:
-            if not value.text().isdecimal():
+            if not is_decimal(value.text()):
                 raise value.error(f'{value.value!r} is not a number; for example, write "30"')
             numbers: dict[str, Any] = {attribute: int(value.text())}
             audit = replace(audit, **numbers)

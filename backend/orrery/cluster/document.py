@@ -8,6 +8,7 @@ from functools import partial
 from ipaddress import AddressValueError, IPv4Address, IPv4Network, NetmaskValueError
 
 from orrery.machinery import quantity
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding.config_values import ConfigValue
 from orrery.machinery.encoding.documents import DocumentError, Located, locate_documents
 from orrery.machinery.portable import is_printable
@@ -68,7 +69,7 @@ class Field(ConfigValue):
         field: Field = self
         for part in _PATH_PART.findall(path):
             here = field.value
-            if isinstance(here, list) and part.isdecimal() and int(part) < len(here):
+            if isinstance(here, list) and is_decimal(part) and int(part) < len(here):
                 field = here[int(part)]
             elif isinstance(here, dict) and part in here:
                 field = here[part]

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from orrery.cluster.document import Field
 from orrery.etcd.options import MemberOptions
 from orrery.kernel import HOUR, MILLISECOND, SECOND
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.etcd_ports import CLIENT_PORT, PEER_PORT
 from orrery.raft.timing import RaftTiming, instabilities
 
@@ -85,9 +86,9 @@ def read_flags(arguments: Mapping[str, Field], defaults: EtcdFlags) -> EtcdFlags
         if field is None:
             return default
         text = field.text()
-        if flag == "quota-backend-bytes" and text.isdigit() and not low <= int(text) <= high:
+        if flag == "quota-backend-bytes" and is_decimal(text) and not low <= int(text) <= high:
             raise field.error(f"must be a whole number from {low} to {high}; {text} is not simulated")
-        if not text.isdigit() or not low <= int(text) <= high:
+        if not is_decimal(text) or not low <= int(text) <= high:
             raise field.error(f"must be a whole number from {low} to {high}, in quotes, not {text!r}")
         return int(text)
 

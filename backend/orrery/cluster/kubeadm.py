@@ -33,6 +33,7 @@ from orrery.cluster.named_files import FilesBeside
 from orrery.cluster.subnets import with_subnets
 from orrery.cluster.tls_flags import tls_flags
 from orrery.kernel import MINUTE, Address
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.etcd_ports import CLIENT_PORT
 
 GROUP = "kubeadm.k8s.io"
@@ -96,7 +97,7 @@ def _endpoint(document: Field, config: ClusterConfig) -> ClusterConfig:
     if found is None:
         return config
     host, _, port_text = found.text().partition(":")
-    port = int(port_text) if port_text.isdecimal() else API_PORT if not port_text else 0
+    port = int(port_text) if is_decimal(port_text) else API_PORT if not port_text else 0
     if not host or not 0 < port < 65536:
         raise found.error(f"{found.value!r} is not an endpoint; for example, write k8s-api.example.com:6443")
     if any(host in (each.name, each.ip) for each in config.control_planes):

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.time import parse_time
 
 Document = dict[str, Any]
@@ -46,7 +47,7 @@ def key_of(obj: Mapping[str, Any]) -> str:
 def resource_version_of(obj: Mapping[str, Any]) -> int:
     """``metadata.resourceVersion`` as a number; 0 if it is absent or not a number."""
     version = str(meta(obj).get("resourceVersion", ""))
-    return int(version) if version.isdecimal() else 0
+    return int(version) if is_decimal(version) else 0
 
 
 def labels_of(obj: Mapping[str, Any]) -> dict[str, str]:

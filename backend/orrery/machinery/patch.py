@@ -16,6 +16,7 @@ import orjson
 
 from orrery.machinery.apply.strategic import PatchError, strategic_merge_patch
 from orrery.machinery.definitions import schema_for
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import deep_copy
 from orrery.machinery.wire import StatusError
 
@@ -167,7 +168,7 @@ def _missing(operation: str, path: Sequence[str]) -> PatchError:
 
 
 def _index(container: list[Any], step: str, operation: str, limit: int) -> int:
-    if not step.isascii() or not step.isdecimal() or (step != "0" and step.startswith("0")):
+    if not is_decimal(step) or (step != "0" and step.startswith("0")):
         raise PatchError(f'{operation} operation does not apply: "{step}" is not a list index')
     index = int(step)
     if index >= limit:

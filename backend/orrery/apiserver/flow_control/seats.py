@@ -7,6 +7,7 @@ from math import ceil
 from orrery.apiserver.requests import RequestInfo
 from orrery.apiserver.storage.cacher import Cacher
 from orrery.kernel import MILLISECOND
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.wire import ApiRequest
 
 MOST = 10
@@ -38,7 +39,7 @@ def _objects(stored: int, request: ApiRequest) -> int:
     query = request.query
     version = query.get("resourceVersion", "")
     asked = query.get("limit", "")
-    limit = min(int(asked[:9]) or stored, stored) if asked.isascii() and asked.isdecimal() else stored
+    limit = min(int(asked[:9]) or stored, stored) if is_decimal(asked) else stored
     from_etcd = not version or query.get("continue") or query.get("resourceVersionMatch") == "Exact" or (
         limit < stored and version != "0"
     )

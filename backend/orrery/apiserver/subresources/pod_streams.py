@@ -19,6 +19,7 @@ from orrery.apiserver.verbs import writing
 from orrery.apiserver.verbs.reading import announce
 from orrery.apiserver.verbs.writing import WritePath
 from orrery.kernel import Address, Channel, RpcError, RpcFailure, Stream, StreamEnded, relay
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding.streams import ERROR
 from orrery.machinery.objects import Document, dig, name_of, namespace_of, node_name_of
 from orrery.machinery.resources import NODES
@@ -152,7 +153,7 @@ async def _kubelet_request(
     for field in _NUMBERS:
         text = exchange.query(field)
         if text:
-            if not text.lstrip("-").isdecimal():
+            if not is_decimal(text.lstrip("-")):
                 raise StatusError.bad_request(f'strconv.ParseInt: parsing "{text}": invalid syntax')
             body[field] = int(text)
     for field in ("previous", "timestamps"):

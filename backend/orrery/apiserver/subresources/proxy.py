@@ -15,6 +15,7 @@ from orrery.apiserver.storage.store import Storage
 from orrery.apiserver.verbs import writing
 from orrery.apiserver.verbs.reading import announce
 from orrery.kernel import Address, RpcError
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.resources import ENDPOINTS, NODES, PODS, SERVICES, Resource
 from orrery.machinery.wire import ApiResponse, StatusError
@@ -66,7 +67,7 @@ def _of_pod(pod: Document, port: str) -> tuple[str, int]:
     ip = str(dig(pod, "status", "podIP") or "")
     if not ip:
         raise StatusError.service_unavailable("address not allowed")
-    return ip, int(port) if port.isdecimal() else number
+    return ip, int(port) if is_decimal(port) else number
 
 
 async def _of_service(storage: Storage, exchange: Exchange, service: Document, port: str) -> tuple[str, int]:

@@ -29,6 +29,7 @@ from orrery.apiserver.verbs import rendering
 from orrery.apiserver.verbs.options import invalid_options
 from orrery.apiserver.verbs.selection import ListSelection, selection
 from orrery.etcd.errors import EtcdError
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import STORAGE_ROOT
 from orrery.machinery.validation.causes import forbidden, not_supported
@@ -141,7 +142,7 @@ def version_number(text: str) -> int:
     """A resourceVersion; 0 if absent. Raises StatusError 400 if it is not a number."""
     if not text:
         return 0
-    if not text.isascii() or not text.isdecimal():
+    if not is_decimal(text):
         raise StatusError.bad_request(
             f'invalid resource version "{text}": strconv.ParseUint: parsing "{text}": invalid syntax'
         )

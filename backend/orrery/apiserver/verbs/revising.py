@@ -14,6 +14,7 @@ from orrery.apiserver import reasons, service_allocation
 from orrery.apiserver.exchange import PASS, Exchange
 from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.storage.store import Changed, KeyTaken, Storage
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document, meta, resource_version_of
 from orrery.machinery.wire import StatusError
 
@@ -121,7 +122,7 @@ def check_version(exchange: Exchange, old: Document, version: str) -> None:
     409."""
     if not version:
         return
-    if not version.isascii() or not version.isdecimal():
+    if not is_decimal(version):
         raise StatusError.bad_request(f'invalid resource version "{version}"')
     if int(version) and int(version) != resource_version_of(old):
         raise StatusError.conflict(exchange.resource, exchange.info.name)

@@ -23,6 +23,7 @@ from orrery.apiserver.verbs.options import invalid_options
 from orrery.apiserver.verbs.reading import announce, version_number
 from orrery.apiserver.verbs.selection import ListSelection, selection
 from orrery.kernel import NO_CAUSE, SECOND, Event, Process, TimeoutExpired
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding.bodies import JSON, STREAM
 from orrery.machinery.fields import FieldTerm
 from orrery.machinery.objects import Document, key_of
@@ -228,7 +229,7 @@ class Watches:
     def timeout_ns(self, exchange: Exchange) -> int:
         """How long a watch may last: what the client requests, or half an hour to an hour."""
         text = exchange.query("timeoutSeconds")
-        if text.isascii() and text.isdecimal() and int(text):
+        if is_decimal(text) and int(text):
             return int(text) * SECOND
         least_ns = self._least_ns
         return least_ns + exchange.process.random.below(least_ns)

@@ -27,6 +27,7 @@ from orrery.client.reporter import Reporter
 from orrery.machinery import patch as patches
 from orrery.machinery import validation
 from orrery.machinery.apply import field_sets, managed_fields
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding.bodies import media_type
 from orrery.machinery.encoding.go_json import compact_json, printed
 from orrery.machinery.objects import Document, drop, meta, name_of, namespace_of, uid_of
@@ -132,7 +133,7 @@ def _placed(exchange: Exchange, obj: Document) -> Document:
             "the namespace of the provided object does not match the namespace sent on the request"
         )
     version = str(metadata.get("resourceVersion") or "")
-    if version.isdecimal() and int(version):  # any other text is ignored
+    if is_decimal(version) and int(version):  # any other text is ignored
         raise StatusError.of(500, "", "resourceVersion should not be set on objects to be created")
     if namespace == given:
         return obj

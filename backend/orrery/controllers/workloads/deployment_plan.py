@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from orrery.controllers.workloads.pods import resolve, template_hash
 from orrery.machinery.apply.client_apply import LAST_APPLIED
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import (
     Document,
     annotations_of,
@@ -247,4 +248,4 @@ def _is_saturated(deployment: Document, new: Document) -> bool:
 
 
 def _number(text: str | None) -> int:
-    return int(text) if text is not None and text.isdecimal() else 0
+    return int(text) if text is not None and is_decimal(text) else 0

@@ -15,6 +15,7 @@ from orrery.controllers.workloads import reasons
 from orrery.controllers.workloads.job_policies import match_failure, match_success
 from orrery.controllers.workloads.pods import DeletionRank, pod_from_template, sidecar_statuses
 from orrery.kernel import SECOND
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import (
     Document,
     annotations_of,
@@ -83,7 +84,7 @@ def is_tracked(pod: Document) -> bool:
 def index_of(pod: Document) -> int:
     """The Pod's completion index; -1 without a valid one."""
     text = annotations_of(pod).get(INDEX, "")
-    return int(text) if text.isascii() and text.isdecimal() else -1
+    return int(text) if is_decimal(text) else -1
 
 
 def waits_for_end(job: Document) -> bool:
@@ -288,7 +289,7 @@ def _earlier_failures(pod: Document) -> int:
 
 def _count(pod: Document, annotation: str) -> int:
     text = annotations_of(pod).get(annotation, "")
-    return int(text) if text.isascii() and text.isdecimal() else 0
+    return int(text) if is_decimal(text) else 0
 
 
 def backoff_ns(failures: int, last_ns: int, now_ns: int) -> int:

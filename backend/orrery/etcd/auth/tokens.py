@@ -9,6 +9,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from orrery.machinery.digits import is_decimal
+
 SECOND_NS = 1_000_000_000
 TTL_NS = 300 * SECOND_NS  # --auth-token-ttl
 LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -23,7 +25,7 @@ def prefix(below: Callable[[int], int]) -> str:
 def index_of(token: str) -> int | None:
     """The entry that announced a token; None for an invalid token."""
     parts = token.split(".")
-    if len(parts) != 2 or not (parts[1].isascii() and parts[1].isdigit()):
+    if len(parts) != 2 or not is_decimal(parts[1]):
         return None
     return int(parts[1])
 

@@ -26,6 +26,7 @@ from orrery.etcd.server.membership import (
     raft_name,
 )
 from orrery.kernel import Fatal, Process
+from orrery.machinery.digits import is_decimal
 from orrery.raft.entries import HardState, RaftSnapshot
 from orrery.raft.membership import ConfState
 from orrery.raft.outputs import Persist
@@ -52,7 +53,7 @@ class InitialCluster:
             host, _, port = place.rpartition(":")
             if not colon or scheme not in SCHEMES:
                 raise SnapshotError(f"URL scheme must be http, https, unix, or unixs: {url}")
-            if not host or not port.isdecimal():
+            if not host or not is_decimal(port):
                 raise SnapshotError(f'URL address does not have the form "host:port": {url}')
             urls.setdefault(name, []).append(url)
         members = [Member(member_id(peers, token), name, tuple(sorted(peers)), ()) for name, peers in urls.items()]

@@ -11,6 +11,7 @@ from typing import Any
 from orrery.etcd import errors
 from orrery.etcd.requests.cluster import Member, MemberAttributes, MemberChange
 from orrery.kernel import Address, Host, Unreachable
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.etcd_ports import CLIENT_PORT, PEER_PORT
 from orrery.raft.membership import ChangeKind, ConfChange, ConfChangeSingle
 
@@ -70,7 +71,7 @@ def peer_urls_of(urls: Sequence[str]) -> tuple[str, ...]:
     for url in urls:
         scheme, _, rest = url.partition("://")
         host, _, port = rest.rpartition(":")
-        if scheme not in ("http", "https", "unix", "unixs") or not host or not port.isdecimal():
+        if scheme not in ("http", "https", "unix", "unixs") or not host or not is_decimal(port):
             raise errors.bad_urls()
     if not urls:
         raise errors.bad_urls()

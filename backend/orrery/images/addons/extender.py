@@ -13,6 +13,7 @@ from typing import Any
 
 from orrery.images.building import anywhere
 from orrery.kernel import Call, Fatal, Process
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.wire import ApiResponse
 from orrery.scheduler.extender_client import PROTOCOL
 from orrery.userland.container_image import Executable
@@ -26,7 +27,7 @@ HIGHEST = 10
 async def scheduler_extender(process: Process, launch: Launch) -> int:
     """Answer requests until it is stopped."""
     port = launch.flag("port") or str(PORT)
-    if not port.isdecimal() or not 0 < int(port) < 65536:
+    if not is_decimal(port) or not 0 < int(port) < 65536:
         raise Fatal(f"invalid port {port!r}; for example, use --port={PORT}")
     only, prefer, badly = (launch.flag(name) or "" for name in ("only", "prefer", "badly"))
 
@@ -75,7 +76,7 @@ def _filtered(nodes: dict[str, dict[str, str]], only: str, *, lies: bool) -> dic
 
 def _score(labels: dict[str, str], prefer: str) -> int:
     text = labels.get(prefer, "0")
-    return min(int(text), HIGHEST) if text.isdecimal() else 0
+    return min(int(text), HIGHEST) if is_decimal(text) else 0
 
 
 _FLAGS = "port only prefer badly"

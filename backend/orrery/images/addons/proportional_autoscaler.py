@@ -12,6 +12,7 @@ from orrery.client import ApiClient
 from orrery.images.building import anywhere
 from orrery.kernel import NO_CAUSE, SECOND, Fatal, Process, RpcError, sleep
 from orrery.machinery import quantity
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.resources import CONFIGMAPS, NODES, by_name
 from orrery.machinery.wire import StatusError
@@ -36,7 +37,7 @@ class ProportionalAutoscaler:
         self._config = launch.flag("configmap") or ""
         self._defaults = launch.flag("default-params") or "{}"
         seconds = launch.flag("poll-period-seconds") or ""
-        self._poll_ns = (int(seconds) if seconds.isdecimal() and int(seconds) else POLL_S) * SECOND
+        self._poll_ns = (int(seconds) if is_decimal(seconds) and int(seconds) else POLL_S) * SECOND
 
     async def run(self) -> None:
         self._process.log(f"Scaling Namespace: {self._namespace}, Target: {self._target.singular}/{self._name}")

@@ -25,6 +25,7 @@ from orrery.machinery.cel.values import (
     type_name,
     whole,
 )
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.expressions import regex
 from orrery.machinery.expressions.cron import time_zone
 from orrery.machinery.portable import utc_time
@@ -196,7 +197,7 @@ def _moment(value: Timestamp, zone: str = "UTC") -> datetime:
         return moment
     sign = -1 if zone.startswith("-") else 1
     hours, colon, minutes = zone.lstrip("+-").partition(":")
-    if colon and hours.isdecimal() and minutes.isdecimal():
+    if colon and is_decimal(hours) and is_decimal(minutes):
         return moment.astimezone(timezone(sign * timedelta(hours=int(hours), minutes=int(minutes))))
     try:
         rules = time_zone(zone)

@@ -12,6 +12,7 @@ from urllib.parse import parse_qs, quote, urlsplit
 
 from orrery.machinery import quantity
 from orrery.machinery.cel.values import ABSENT, CelError, Optional
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.expressions.string_formats import fits_format
 from orrery.machinery.portable import address_text
 from orrery.machinery.validation import names
@@ -157,7 +158,7 @@ def _address_problem(text: str) -> str:
     if first != ".":
         return "unable to parse IP" if first != "%" else "missing IPv6 address"
     parts = text.split(".")
-    if any(part and not (part.isascii() and part.isdecimal()) for part in parts):
+    if any(part and not is_decimal(part) for part in parts):
         return f'unexpected character (at "{text.lstrip("0123456789.")}")'
     if any(int(part or 0) > 255 for part in parts):
         return "IPv4 field has value >255"
@@ -209,7 +210,7 @@ class Cidr:
             self.network = ip_network(text, strict=False)
         except ValueError:
             slash = ""
-        if not slash or not bits.isdecimal() or bits != str(int(bits)):
+        if not slash or not is_decimal(bits) or bits != str(int(bits)):
             why = f'netip.ParsePrefix("{text}"): {reason}'
             raise CelError(f"network address parse error during conversion from string: {why}")
 
@@ -257,7 +258,7 @@ class Semver(_Comparable):
         self._text = text
         if normalize:
             numbers, dash, rest = text.removeprefix("v").partition("-")
-            parts = [str(int(part)) if part.isdecimal() else part for part in numbers.split(".")]
+            parts = [str(int(part)) if is_decimal(part) else part for part in numbers.split(".")]
             text = ".".join([*parts, "0", "0"][: max(len(parts), 3)]) + dash + rest
         match = self._FORM.fullmatch(text)
         if match is None or any(re.fullmatch(r"(0\d+)?", part) for part in (match[4] or "a").split(".")):
@@ -267,7 +268,7 @@ class Semver(_Comparable):
 
     @cached_property
     def key(self) -> Any:
-        parts = [(0, int(part), "") if part.isdecimal() else (1, 0, part) for part in self._early.split(".")]
+        parts = [(0, int(part), "") if is_decimal(part) else (1, 0, part) for part in self._early.split(".")]
         return (*self.numbers, not self._early, parts if self._early else [])
 
     def __str__(self) -> str:

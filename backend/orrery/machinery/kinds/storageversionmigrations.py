@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document, condition_is_true, conditions_of, dig, name_of
 from orrery.machinery.resource import Resource, status_of
 from orrery.machinery.serving.columns import NAME, Column
@@ -44,7 +45,7 @@ class MigrationStrategy(Strategy):
     def check_status(self, new: Document, old: Document) -> list[StatusCause]:
         causes, conditions = super().check_status(new, old), conditions_of(new)
         known, version = (str(dig(obj, "status", "resourceVersion", default="")) for obj in (old, new))
-        if version and not version.isdecimal():
+        if version and not is_decimal(version):
             causes.append(invalid("status.resourceVersion", version, "resource version is not well formed"))
         if known and known != version:
             causes.append(invalid("status.resourceVersion", version, IMMUTABLE))

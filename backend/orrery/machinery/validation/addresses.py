@@ -9,7 +9,9 @@ import re
 from collections.abc import Iterator
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 
-_V4 = re.compile(r"\d+\.\d+\.\d+\.\d+")
+from orrery.machinery.digits import is_decimal
+
+_V4 = re.compile(r"[0-9]{1,40}(\.[0-9]{1,40}){3}")
 _NEAR = (ip_network("224.0.0.0/24"), ip_network("ff02::/16"))
 _NO_ADDRESS = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"
 _NO_NETWORK = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"
@@ -88,7 +90,7 @@ def network(text: str) -> list[str]:
     """Validates a CIDR range."""
     start, _, bits = text.partition("/")
     found = parsed(start)
-    if found is None or not bits.isdecimal() or int(bits) > found.max_prefixlen:
+    if found is None or not is_decimal(bits) or int(bits) > found.max_prefixlen:
         return [_NO_NETWORK]
     if found.version == 4 and ":" in text:
         return ["must not have an IPv4-mapped IPv6 address"]
@@ -121,7 +123,7 @@ def network_warnings(path: str, text: str) -> Iterator[str]:
     """Ranges in an unusual form, or that could be meant as one address."""
     start, _, bits = text.partition("/")
     found = parsed(start)
-    if found is None or not bits.isdecimal() or int(bits) > found.max_prefixlen:
+    if found is None or not is_decimal(bits) or int(bits) > found.max_prefixlen:
         return
     whole = ip_network(f"{found}/{int(bits)}", strict=False)
     if whole.network_address != found:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery import selectors
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.validation import names, pods
 from orrery.machinery.validation.causes import IMMUTABLE, forbidden, invalid, not_supported, required
 from orrery.machinery.validation.placement import label_selector
@@ -84,7 +85,7 @@ def is_zero(value: Any) -> bool:
     """Whether a number of Pods or a percentage is none; so is a text that is neither."""
     if not isinstance(value, str):
         return not value
-    return not value.removesuffix("%").lstrip("0") or bool(names.percent(value) and not value.isdecimal())
+    return not value.removesuffix("%").lstrip("0") or bool(names.percent(value) and not is_decimal(value))
 
 
 def shown_rolling(rolling: Mapping[str, Any] | None) -> dict[str, Any] | None:

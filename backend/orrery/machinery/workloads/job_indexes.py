@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from orrery.machinery.digits import is_decimal
+
 MAX_INDEXES = 200_000  # in one text
 
 
@@ -27,7 +29,7 @@ def parse_indexes(text: str, completions: int) -> list[int]:
 
 
 def _limit(text: str, interval: str, completions: int) -> int:
-    if not (text.isascii() and text.isdecimal()):
+    if not is_decimal(text):
         raise ValueError(f'cannot convert string to integer for index: "{text}"')
     if int(text) >= completions:
         raise ValueError(f'too large index: "{text}"')

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding.bodies import JSON, encode_body
 from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.portable import utc_time
@@ -55,7 +56,7 @@ class RequestReader:
             raise ValueError("not HTTP")
         headers = {name.strip().lower(): value.strip() for name, _, value in (field.partition(":") for field in fields)}
         given = headers.get("content-length", "0")
-        length, data = int(given) if given.isdecimal() else 0, bytes_of(rest)
+        length, data = int(given) if is_decimal(given) else 0, bytes_of(rest)
         if length <= MAX_BODY and len(data) < length:
             return None
         if length > MAX_BODY:

@@ -3,6 +3,7 @@
 import re
 
 from orrery.apiserver.config import ApiServerConfig
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.resources import PODS, SERVICES
 from orrery.run.generated.index import HASH, SUFFIX, UID, GeneratedIndex, GeneratedObject, stem_of
 
@@ -62,7 +63,7 @@ def is_other_value(index: GeneratedIndex, word: str, text: str) -> bool:
         return False
     if re.fullmatch(HASH, word) and re.search(rf"hash\W{{1,5}}{word}", text):
         return True
-    if word.isdecimal():
+    if is_decimal(word):
         return int(word) in _NODE_PORTS and f":{word}" in text and not re.search(r"(?i)node-?port", text)
     if re.fullmatch(SUFFIX, word) and not word.isalpha():
         return not any(each.stored.name.endswith(word) for each in index)

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from orrery.kernel import localized
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Object, annotations_of, dig, labels_of, name_of
 from orrery.machinery.resources import SERVICES
 from orrery.node.containerd.running import Running
@@ -57,7 +58,7 @@ class PlacedService:
     def least_ready(self) -> int:
         """Returns how many of its Pods must work."""
         least = annotations_of(self.document).get(LEAST_READY, "")
-        return int(least) if least.isdecimal() and len(least) < 6 else 1
+        return int(least) if is_decimal(least) and len(least) < 6 else 1
 
     @property
     def selects_one_member(self) -> bool:

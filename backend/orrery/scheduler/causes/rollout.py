@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from orrery.kernel import localized
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document, dig
 from orrery.scheduler.causes.diagnosis import Diagnosis, few
 from orrery.scheduler.causes.inquiry import Inquiry
@@ -74,7 +75,7 @@ def _may_be_unavailable(deployment: Document, replicas: int, every: int) -> int:
         str(dig(deployment, "spec", "strategy", "rollingUpdate", field, default="25%"))
         for field in ("maxSurge", "maxUnavailable")
     )
-    number = int(most.removesuffix("%")) if most.removesuffix("%").isdecimal() and len(most) < 12 else 0
+    number = int(most.removesuffix("%")) if is_decimal(most.removesuffix("%")) and len(most) < 12 else 0
     return max(number * replicas // 100 if most.endswith("%") else number, 1 if surge in ("0", "0%") else 0)
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import (
     Document,
     dig,
@@ -49,5 +50,5 @@ def _desired(spec: Document, expected: int) -> int:
 def _share(value: Any, expected: int) -> int:
     if isinstance(value, str) and value.endswith("%"):
         percent = value.removesuffix("%")
-        return -(-expected * int(percent) // 100) if percent.isdecimal() else 0
+        return -(-expected * int(percent) // 100) if is_decimal(percent) else 0
     return value if isinstance(value, int) else 0

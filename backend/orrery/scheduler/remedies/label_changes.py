@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document
 from orrery.scheduler.pod_requirements.node_selector import (
     field_holds,
@@ -91,4 +92,4 @@ def _candidates(requirements: list[Document]) -> Iterator[str | None]:
 
 
 def _is_integer(text: str) -> bool:
-    return text.lstrip("+-").isdigit()
+    return is_decimal(text.lstrip("+-"))

@@ -7,6 +7,8 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from orrery.machinery.digits import is_decimal
+
 PLUGINS = frozenset("""
 acl any auto autopath azure bind bufsize cache cancel chaos clouddns debug dns64 dnssec dnstap erratic errors etcd file
 forward geoip grpc header health hosts import k8s_external kubernetes loadbalance local log loop metadata minimal
@@ -85,7 +87,7 @@ def parse(text: str, path: str) -> list[ServerBlock]:
         if words[-1].text != "{":
             raise reader.error(words[-1], f"Expected '{{' after {words[-1].text!r}")
         keys = [key for word in words[:-1] for key in word.text.split(",") if key]
-        ports = {int(port) for key in keys for _, colon, port in [key.rpartition(":")] if colon and port.isdecimal()}
+        ports = {int(port) for key in keys for _, colon, port in [key.rpartition(":")] if colon and is_decimal(port)}
         directives = []
         for directive, token in reader.block(words[-1]):
             if directive.name not in PLUGINS:

@@ -11,6 +11,7 @@ from orrery.images.addons.coredns.forward import Forwarder, PluginFailure, Quest
 from orrery.images.addons.coredns.metrics import DnsMetrics
 from orrery.images.addons.coredns.services import ServiceRecords
 from orrery.kernel import SECOND, Process
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.resource import Resource
 from orrery.machinery.resources import ENDPOINTSLICES, NAMESPACES, PODS, SERVICES
 from orrery.userland.dns import DNS_PORT, NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsRecord, address_record
@@ -160,10 +161,10 @@ class PluginChain:
     # -- the plugins
 
     def _cache(self, directive: Directive, then: Ask) -> Ask:
-        most_s = int(directive.arguments[0]) if directive.arguments and directive.arguments[0].isdecimal() else CACHE_S
+        most_s = int(directive.arguments[0]) if directive.arguments and is_decimal(directive.arguments[0]) else CACHE_S
         if not most_s:
             raise directive.error("cache TTL can not be zero or negative: 0")
-        zones = [zone_of(word) for word in directive.arguments if not word.isdecimal()] or self.block.zones
+        zones = [zone_of(word) for word in directive.arguments if not is_decimal(word)] or self.block.zones
         disabled = {
             (option.arguments[0], zone_of(zone)) for option in directive.options if option.name == "disable"
             for zone in option.arguments[1:] or (".",) if option.arguments

@@ -13,6 +13,7 @@ from orrery.images.addons.coredns.services import service_of
 from orrery.images.addons.events import NameAnswered
 from orrery.images.software import launched_version
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, sleep
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.ip_families import without_port
 from orrery.userland.dns import DNS_PORT, MACHINE_SERVER, REFUSED, SERVFAIL, DnsAnswer, DnsQuery, DnsRecord
 from orrery.userland.http import HttpPage, Request
@@ -101,7 +102,7 @@ class CoreDns:
         for chain in self._chains:
             for plugin in (one for name, one in chain.block.plugins.items() if name in handlers):
                 host, _, port = (*plugin.arguments, _ADDRESSES[plugin.name])[0].rpartition(":")
-                is_open = port.isdecimal() and len(port) <= 5 and host not in ("localhost", "127.0.0.1", "[::1]")
+                is_open = is_decimal(port) and len(port) <= 5 and host not in ("localhost", "127.0.0.1", "[::1]")
                 if is_open and int(port) not in self._ports:
                     self._ports.append(int(port))
                     self._launch.serve(int(port), handlers[plugin.name])

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from orrery.kernel import Fatal
+from orrery.machinery.digits import is_decimal
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
@@ -26,7 +27,7 @@ class TunnelPacket(NamedTuple):
 def number(launch: Launch, flag: str, default: int) -> int:
     """A flag that is a port or a count. Raises Fatal."""
     text = launch.flag(flag)
-    if text is not None and not (text.isdecimal() and len(text) <= 5 and int(text) < 1 << 16):
+    if text is not None and not (is_decimal(text) and len(text) <= 5 and int(text) < 1 << 16):
         raise Fatal(f'Error: invalid argument "{text}" for "--{flag}" flag')
     return default if text is None else int(text)
 

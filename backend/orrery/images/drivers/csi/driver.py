@@ -14,6 +14,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
 from orrery.kernel import MILLISECOND, Call, Fatal, Process, RpcFailure, sleep
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Object
 from orrery.machinery.storage.csi_migration import disk_of
 from orrery.node.containerd.machine import NETWORK, Machine
@@ -161,7 +162,7 @@ def _expand(storage: dict[str, Folder], body: Object) -> dict[str, Any]:
 def _check_parameters(parameters: Mapping[str, str]) -> None:
     """Raises RpcFailure for settings that the driver does not know."""
     for name, value in parameters.items():
-        if name not in MUTABLE or not value.isdecimal():
+        if name not in MUTABLE or not is_decimal(value):
             known = ", ".join(MUTABLE)
             raise RpcFailure("InvalidArgument", f"invalid parameter {name}={value}: {known} are numbers")
 

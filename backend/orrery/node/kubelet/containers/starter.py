@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from orrery.client.reasons import ObjectRef, Reason, brief
 from orrery.client.reporter import Reporter
 from orrery.kernel import SECOND, Process, RpcError, RpcFailure
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import controller_of, dig, name_of, namespace_of, uid_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.storage.volumes import used_volumes
@@ -342,7 +343,7 @@ class Starter:
         image = await self._runtime.call("ImageStatus", image=str(container.get("image", "")))
         if image is not None and image.user in ("", "0"):
             raise NoEnvironment(f"container has runAsNonRoot and image will run as root {which}")
-        if image is not None and not image.user.isdecimal():
+        if image is not None and not is_decimal(image.user):
             raise NoEnvironment(
                 f"container has runAsNonRoot and image has non-numeric user ({image.user}), cannot verify user is "
                 f"non-root {which}"

@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
 from orrery.machinery import quantity
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import annotations_of, dig, namespace_of, uid_of
 from orrery.machinery.storage.csi_migration import disk_of
 from orrery.machinery.storage.volumes import claim_name, disk_name, is_read_only, used_volumes
@@ -78,7 +79,7 @@ def data_of(volume: Mapping[str, Any]) -> VolumeData:
     spec, group = volume["spec"], annotations_of(volume).get(GROUP_ANNOTATION, "")
     return _place_of(volume)._replace(
         is_read_only=bool(dig(spec, "csi", "readOnly")) or "ro" in (spec.get("mountOptions") or ()),
-        group=int(group) if group.isascii() and group.isdecimal() and len(group) < 11 else None,
+        group=int(group) if is_decimal(group) and len(group) < 11 else None,
     )
 
 

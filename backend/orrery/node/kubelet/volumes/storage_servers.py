@@ -12,6 +12,7 @@ from ipaddress import IPv4Address
 from typing import Any
 
 from orrery.kernel import SECOND, ConnectionRefused, Host, Process, TimeoutExpired, Unreachable, sleep
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.storage.volumes import ISCSI_PORT, STORAGE_IP
 from orrery.node.containerd.machine import NETWORK, Machine, Running
 from orrery.node.csi import KUBELET
@@ -123,7 +124,7 @@ async def server_problem(process: Process, machine: Machine, uid: str, name: str
     if (iscsi := source.get("iscsi")) is not None:
         for portal in (iscsi.get("targetPortal"), *(iscsi.get("portals") or ())):
             server, _, port = str(portal).partition(":")
-            number = int(port) if port.isdecimal() and len(port) < 6 else ISCSI_PORT
+            number = int(port) if is_decimal(port) and len(port) < 6 else ISCSI_PORT
             if not (why := await ServerConnection(machine, server, number).open(process)):
                 return ""
         output = f"Cannot resolve host {server}" if why == _UNKNOWN else f"cannot make connection to {server}: {why}"

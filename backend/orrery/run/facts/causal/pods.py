@@ -12,6 +12,7 @@ from orrery.controllers.nodes.reasons import TolerationOver
 from orrery.controllers.workloads.reasons import TooFewPods
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, TraceEvent, localized
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import (
     Object,
     condition_is_true,
@@ -412,7 +413,7 @@ def _grace(grace_s: int, took_ns: int) -> str:
 def _main_reason(message: str) -> str:
     """Of the reasons in the scheduler's message, that of most nodes. Taints count last: the control plane has some."""
     reasons = message.partition("available: ")[2].partition(". ")[0].rstrip(".").split(", ")
-    counted = [(int(count), rest) for count, _, rest in (each.partition(" ") for each in reasons) if count.isdigit()]
+    counted = [(int(count), rest) for count, _, rest in (each.partition(" ") for each in reasons) if is_decimal(count)]
     if not counted:
         return cut(reasons[0] or message, 60)
     return cut(max(counted, key=lambda each: ("taint" not in each[1], each[0]))[1], 60)

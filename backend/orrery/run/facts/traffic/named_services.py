@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Object, annotations_of, dig, key_of, namespace_of
 from orrery.machinery.workloads.commands import command_line
 from orrery.node.kubelet.containers.environment import expanded, referenced
@@ -56,7 +57,7 @@ def variable_texts(variables: Mapping[str, str]) -> Iterator[str]:
     """Each as "NAME=value". DB_HOST=db and DB_PORT=8080 are one address."""
     for name, value in variables.items():
         port = variables.get(f"{name.removesuffix('HOST')}PORT", "") if name.endswith("HOST") else ""
-        yield f"{name}={value}:{port}" if port.isdecimal() and ":" not in value else f"{name}={value}"
+        yield f"{name}={value}:{port}" if is_decimal(port) and ":" not in value else f"{name}={value}"
 
 
 def expanded_settings(container: Object, namespace: str, variables: Mapping[str, str]) -> tuple[str, dict[str, str]]:

@@ -8,6 +8,7 @@ from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
 from orrery.images.addons.events import NameAnswered
 from orrery.kernel import SECOND, MessageSent, TraceEvent, localized
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.ip_families import without_port
 from orrery.machinery.objects import dig, uid_of
 from orrery.machinery.resources import PODS
@@ -253,7 +254,7 @@ class Traffic:
         """Host and path, if the host is neither an address nor the name of the Service or of a machine."""
         name = request.host.partition(":")[0]
         first = name.partition(".")[0]
-        is_plain = first.isdigit() or first[:1] in ("", "[") or "." not in name or ".svc" in name
+        is_plain = is_decimal(first) or first[:1] in ("", "[") or "." not in name or ".svc" in name
         if is_plain or (route is not None and _service(route).endswith(f"/{first}") and name.count(".") == 1):
             return ""
         return f"{name}{request.path.partition('?')[0]}"[:60]

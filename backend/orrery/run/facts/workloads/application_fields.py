@@ -5,6 +5,7 @@ from typing import Any
 
 from orrery.controllers.workloads.deployment_plan import REVISION
 from orrery.kernel import localized
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.ip_families import with_port
 from orrery.machinery.objects import Object, dig, find_condition
 from orrery.machinery.selectors import from_object
@@ -39,7 +40,7 @@ def _replicas(document: Object) -> Fields:
     revision = dig(document, "metadata", "annotations", REVISION, default="")[:9]
     return {
         "desired": _number(document, "spec", "replicas"), "actual": _number(document, "status", "readyReplicas") or 0,
-        "detail": image.rpartition("/")[2], "revision": int(revision) if revision.isdecimal() else 0,
+        "detail": image.rpartition("/")[2], "revision": int(revision) if is_decimal(revision) else 0,
         "state": "Paused" if dig(document, "spec", "paused") else "",
     }
 

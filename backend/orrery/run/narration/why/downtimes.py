@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from orrery.kernel import localized
+from orrery.machinery.digits import is_decimal
 from orrery.records.stories import Story
 from orrery.run.diagnosis.causes.cause import OutageCause, is_known
 from orrery.run.diagnosis.causes.sentences import MOST_CAUSES, clauses, joined, span_text
@@ -39,7 +40,7 @@ _FAILED_ALONG = (
 
 class DowntimeStories(RunAtInstant):
     def _downtime(self, number: str) -> Story | None:
-        downtime = self._availability.downtimes.get(int(number)) if number.isdecimal() else None
+        downtime = self._availability.downtimes.get(int(number)) if is_decimal(number) else None
         if downtime is None or downtime.from_ns > self._at_ns:
             return None
         name, time = _name(downtime.service), span_text(self._end_ns(downtime) - downtime.from_ns)

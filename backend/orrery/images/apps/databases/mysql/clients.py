@@ -9,6 +9,7 @@ from typing import Any
 import orjson
 
 from orrery.images.apps.databases.protocol import COMMAND, LOCAL, UNRESOLVED, send
+from orrery.machinery.digits import is_decimal
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.context import Io, read_line
 from orrery.userland.shell.interpreter import Shell
@@ -171,7 +172,7 @@ async def _ncat(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """``--listen PORT -c SCRIPT`` answers connections with the output of a script; ``HOST PORT`` reads an answer."""
     options, rest = dict(given.order), given.rest
     if "l" in options:
-        if rest and rest[0].isdecimal() and shell.context.offer is not None:
+        if rest and is_decimal(rest[0]) and shell.context.offer is not None:
             await shell.settle()
             shell.context.offer(int(rest[0]), options.get("c") or options.get("e") or "")
         await shell.pause(None)

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 
 from orrery.images.apps.databases.protocol import UNRESOLVED, send
 from orrery.kernel import SECOND
+from orrery.machinery.digits import is_decimal
 from orrery.userland.options import ParsedOptions
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.inputs import LineInput
@@ -88,7 +89,7 @@ async def _consume(shell: Shell, connection: _Connection, io: Io) -> int:
     options, command = connection.options, connection.rest
     if not command:
         raise _Failure("consuming command not specified")
-    left = int(options["c"]) if options.get("c", "").isdecimal() else -1
+    left = int(options["c"]) if is_decimal(options.get("c", "")) else -1
     while left:
         message = await connection.ask("take")
         if not message:
