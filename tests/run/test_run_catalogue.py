@@ -13,7 +13,7 @@ from kube import container, service, thing, workload
 
 from orrery.cluster import parse
 from orrery.images.addons import documents
-from orrery.kernel import SECOND
+from orrery.kernel import SECOND, in_korean
 from orrery.records.offers import ActionRequest
 from orrery.run.menus.catalogue import ACTIONS, find_action, offers_for
 from orrery.run.menus.catalogue.subject import ClusterView
@@ -232,3 +232,70 @@ def test_commands_that_wait_are_limited_and_can_be_stopped(shop):
     waiting[0].stop()
     assert [shop.finish(each.command).status for each in waiting] == [130, *[0] * (MAX_SINGLE_USE - 1)]
     assert shop.click("describe", CART).status == 0
+
+
+def form(shop, name, of, /, **values):
+    """Returns the line and the remarks of a form, in both languages, or its refusal."""
+    action, subject = find_action(ClusterView(shop), name, of)
+    if "field" in values:
+        values["field"] = next(each for each in action.offer(subject).form[0].choices if values["field"] in each)
+    try:
+        said = action.remarks(subject, values)
+        return action.line(subject, action.read(subject, values)), [text for each in said for text in both(each)]
+    except ValueError as error:
+        return None, both(error.args[0])
+
+
+def both(text):
+    return [str(text), in_korean(text)]
+
+
+@pytest.mark.parametrize(("typed", "hint"), [
+    ("1 GB", "enter 1G or 1Gi"), ("512mb", "enter 512M or 512Mi"), ("1.5 GiB", "enter 1.5G or 1.5Gi"),
+    ("64K", "enter 64k or 64Ki"), ("2기가", "enter 2G or 2Gi"), ("lots", "enter an amount such as 128Mi, 500M or 1Gi"),
+])
+def test_a_memory_amount_that_kubernetes_cannot_read_gets_the_spelling_that_it_can(shop, typed, hint):
+    assert form(shop, "run-custom", "cluster", memory=typed)[1][0] == f"Memory request: {hint}"
+    assert form(shop, "set-field", CART, field="requests.memory", value=typed)[1][0].endswith(f".memory: {hint}")
+
+
+@pytest.mark.parametrize(("field", "typed", "english", "korean"), [
+    ("limits-memory", "512", "512 means 512 bytes. If you meant more, add a unit, as in 512Mi.", "512바이트"),
+    ("limits-memory", "512m", "512m means 0.512 bytes", "0.512바이트"),
+    ("requests-memory", "2", "as in 2Gi", "2Gi"),
+    ("limits-cpu", "500", "500 means 500 whole CPUs. For thousandths of a CPU, enter 500m.", "CPU 500개"),
+    ("requests-cpu", "250M", "250,000,000 whole CPUs", "250m"),
+])
+def test_an_amount_that_is_easily_misread_is_accepted_and_explained(shop, field, typed, english, korean):
+    line, said = form(shop, "resources", CART, **{field: typed})
+    assert f"={typed}" in line and english in said[0] and korean in said[1]
+
+
+def test_usual_amounts_get_no_remark(shop):
+    for memory, cpu in (("512Mi", "500m"), ("134217728", "2"), ("0", "0.5"), ("", ""), ("1e9", "100u")):
+        line, said = form(shop, "run-custom", "cluster", memory=memory, cpu=cpu)
+        assert line and not said
+
+
+def test_special_spaces_count_as_spaces_and_full_width_digits_as_digits(shop):
+    assert "'A=a b c １'" in form(shop, "set-env", CART, key="\u3000A\u00a0", value="a\u00a0b\u3000c\u200b １")[0]
+    assert form(shop, "scale", CART, replicas="\u00a0１２")[0].endswith("--replicas=12")
+    assert form(shop, "label", CART, key="a\u00a0b") == form(shop, "label", CART, key="a b")
+
+
+def test_a_value_that_is_too_long_or_of_the_wrong_type_is_refused_in_one_sentence_with_its_field(shop):
+    assert form(shop, "set-env", CART, value="x" * 300)[0]
+    assert form(shop, "set-env", CART, value="x" * 301) == (None, [
+        "Value: enter at most 300 characters; this text has 301", "값: 300자 이하로 입력하세요. 지금은 301자입니다.",
+    ])
+    for field, typed in (("replicas", "many"), ("replicas", "2147483648"), ("maxSurge", "9" * 20), ("Seconds", "1.5")):
+        line, said = form(shop, "set-field", CART, field=field, value=typed)
+        assert line is None and re.match(rf"\S*{field}: enter a whole number from", said[0]) and "정수" in said[1]
+
+
+def test_a_field_keeps_its_type(shop):
+    def value(field, typed):
+        return form(shop, "set-field", CART, field=field, value=typed)[0].rpartition('"value":')[2][:-3]
+
+    assert [value("maxSurge", "2"), value("maxSurge", "true"), value("replicas", "-1")] == ["2", '"true"', "-1"]
+    assert [value("requests.cpu", "1"), value("image", "7")] == ['"1"', '"7"']

@@ -99,3 +99,17 @@ def field_of(schema: Schema, field: str) -> Schema | None:
     properties = schema.get("properties")
     found = properties.get(field) if properties else schema.get("additionalProperties")
     return found if isinstance(found, dict) else None
+
+
+def inner_schema(schema: Schema | None, key: str | int) -> Schema | None:
+    """The schema of a list's items, whatever the key, or else that of the field with this key."""
+    resolved = resolve(schema or {})
+    return resolved.get("items") or field_of(resolved, str(key))
+
+
+def type_name(schema: Schema | None) -> str:
+    """The most specific name of a type, such as "Quantity", "int32", "string" or "object"; "" if it is unknown."""
+    resolved, name = resolve(schema or {}), (reference_of(schema or {}) or "").rpartition(".")[2]
+    if name in ("Quantity", "IntOrString", "Time", "MicroTime"):
+        return name
+    return str(resolved.get("format") or resolved.get("type") or "")

@@ -11,7 +11,7 @@ from orrery.records.base import DisplayText, Model, Words
 ActionEffect = Literal["command", "report", "terminal", "logs", "machine"]
 ActionPlace = Literal["stepper", "usual", "more"]
 ActionNeed = Literal["server", "act", "faults"]
-FormValues = Annotated[dict[str, Annotated[str, Field(max_length=300)]], Field(max_length=20)]
+FormValues = Annotated[dict[str, str], Field(max_length=20)]
 
 
 class FormField(Model):
@@ -50,12 +50,19 @@ class OfferGroup(Model):
 
 
 class ActionRequest(Model):
-    """POST /api/action runs it; POST /api/action/line only returns its line."""
+    """POST /api/action runs it; POST /api/action/line and /api/action/preview only describe it."""
 
     action: str = Field(max_length=100)
     of: str = Field(max_length=700)
     values: FormValues = Field(default_factory=dict)
     language: Literal["en", "ko"] = "en"
+
+
+class ActionPreview(Model):
+    """What a form would do with its current values."""
+
+    line: str
+    remarks: tuple[Words, ...]  # about values that are easily misread
 
 
 class RequestHop(Model):

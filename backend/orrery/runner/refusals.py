@@ -1,8 +1,8 @@
 """Replies to HTTP requests, and refusals: a status code, one sentence, and the wrong field of the request."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from types import MappingProxyType
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from orrery.kernel import LocalizedText, localized
 from orrery.records.actions import ErrorDetail, ErrorReply
@@ -21,6 +21,19 @@ PAUSED_FOR_VOTE = localized(
     "투표하는 동안에는 내 브랜치가 멈춥니다. 수업에서 정답이 나오면 계속됩니다.",
 )
 NO_CLASS = localized("this server has no class", "수업 모드로 시작한 서버가 아닙니다.")
+# By the types of pydantic's errors, whose own messages are English.
+_KOREAN_REMEDIES = {
+    "missing": "값을 입력하세요.",
+    "string_too_short": "{min_length}자 이상으로 입력하세요.",
+    "string_too_long": "{max_length}자 이하로 입력하세요.",
+    "too_long": "항목은 {max_length}개까지 입력할 수 있습니다.",
+    "greater_than": "{gt}보다 큰 수를 입력하세요.",
+    "greater_than_equal": "{ge} 이상의 수를 입력하세요.",
+    "less_than": "{lt}보다 작은 수를 입력하세요.",
+    "less_than_equal": "{le} 이하의 수를 입력하세요.",
+    "literal_error": "다음 중에서 고르세요: {expected}",
+    **dict.fromkeys(("int_type", "int_parsing", "int_from_float"), "정수를 입력하세요."),
+}
 
 
 class HttpReply(NamedTuple):
@@ -63,3 +76,11 @@ def refuse(code: int, message: str, field: str = "") -> HttpReply:
         message=str(message), told=localize(message) if isinstance(message, LocalizedText) else "", field=field
     )
     return HttpReply(ErrorReply(error=detail).model_dump_json().encode(), status=code)
+
+
+def refuse_field(path: Sequence[object], error: Mapping[str, Any]) -> HttpReply:
+    """Refuses a request for the first error that pydantic has found in it, in both languages."""
+    place = ".".join(map(str, path))
+    korean = _KOREAN_REMEDIES.get(error["type"], "값의 형식이 올바르지 않습니다.").format_map(error.get("ctx", {}))
+    message = LocalizedText.of(f"{place or 'the request'}: {error['msg']}", f"{place or '요청'}: {korean}")
+    return refuse(422, message, place)

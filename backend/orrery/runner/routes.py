@@ -24,7 +24,7 @@ from orrery.kernel import localized
 from orrery.kernel.localized import error_message
 from orrery.runner.live_run import LiveRun
 from orrery.runner.promises import Work, WorkCancelled
-from orrery.runner.refusals import UNEXPECTED, HttpReply, Refusal, refuse
+from orrery.runner.refusals import UNEXPECTED, HttpReply, Refusal, refuse, refuse_field
 from orrery.teaching.exercises.shortcuts import ShortcutRefused
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -177,8 +177,7 @@ def _refusal_of(error: Exception) -> HttpReply:
         return refuse(403, error_message(error), "exercise")
     if isinstance(error, ValidationError):
         first = error.errors()[0]
-        place = ".".join(str(part) for part in first["loc"])
-        return refuse(422, f"{place or 'the request'}: {first['msg']}", place)
+        return refuse_field(first["loc"], first)
     if isinstance(error, ValueError):
         return refuse(422, error_message(error), getattr(error, "field", ""))
     if isinstance(error, WorkCancelled):

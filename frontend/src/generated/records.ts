@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 a39ed8bdfa3f74fa7ac82dd9dee2e4de0acfb6bb9b031682d9384931b5be689e
+// schema sha256 457e0271be601de4d1b6d7038bc2921dc5b8292fd1d174db83bf8ecffe7e872d
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -138,6 +138,16 @@ export interface FormField {
   value: string;
 }
 /**
+ * What a form would do with its current values.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ActionPreview".
+ */
+export interface ActionPreview {
+  line: string;
+  remarks: Words[];
+}
+/**
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ActionProgress".
  */
@@ -162,7 +172,7 @@ export interface RequestHop {
   service: string;
 }
 /**
- * POST /api/action runs it; POST /api/action/line only returns its line.
+ * POST /api/action runs it; POST /api/action/line and /api/action/preview only describe it.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ActionRequest".

@@ -92,6 +92,7 @@ export const SCOPES = {
   'GET /api/actions': 'read',
   'GET /api/action/*': 'read',
   'POST /api/action/line': 'read',
+  'POST /api/action/preview': 'read',
   'GET /api/run': 'read',
   'GET /api/run/file': 'read',
   'POST /api/control': 'clock',

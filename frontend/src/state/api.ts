@@ -1,14 +1,77 @@
 /** The server's HTTP API. Errors are thrown with one sentence for the user. */
 import type { ChapterText } from '../model/recording';
 import type {
-  ActionProgress, ActionRequest, OfferGroup,
-  AccessView, ApplyReply, BranchView, ChaosRequest, ChapterView, ControlRequest, EventPage, EventView, FaultDefinition, FaultRequest, RepeatRequest, FlowReply, LogPage, Mark, MetricsReply, ObjectHistory, PresenterView,
-  ObjectList, ObjectReply, PodLogs, RunInfo, RunLink, RunList, SceneView,
-  ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
-  Figure, PictureView, ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
-  EventBrief, Story, KeywordView, LessonList, LessonRequest, LessonState, LessonView, OwnVotes, RecordedLesson, RecordRequest, BallotRequest,
-  ExerciseList, ExerciseReply, ExerciseRequest, HandInReply, HandInRequest, HelpRequest, StepRequest, CourseView, Roster, ClassView, OpenExamRequest,
-  CopyRequest, LessonScript, Preparation, ScriptSection,
+  ActionPreview,
+  ActionProgress,
+  ActionRequest,
+  OfferGroup,
+  AccessView,
+  ApplyReply,
+  BranchView,
+  ChaosRequest,
+  ChapterView,
+  ControlRequest,
+  EventPage,
+  EventView,
+  FaultDefinition,
+  FaultRequest,
+  RepeatRequest,
+  FlowReply,
+  LogPage,
+  Mark,
+  MetricsReply,
+  ObjectHistory,
+  PresenterView,
+  ObjectList,
+  ObjectReply,
+  PodLogs,
+  RunInfo,
+  RunLink,
+  RunList,
+  SceneView,
+  ClusterLosses,
+  ConceptView,
+  ErrorDetail,
+  ExplainReply,
+  Pace,
+  SchemaReply,
+  SequenceReply,
+  TryReply,
+  TimingRequest,
+  Figure,
+  PictureView,
+  ComposedReply,
+  ComposedRequest,
+  AccessAnswer,
+  GrantedRule,
+  RequestBody,
+  Subject,
+  EventBrief,
+  Story,
+  KeywordView,
+  LessonList,
+  LessonRequest,
+  LessonState,
+  LessonView,
+  OwnVotes,
+  RecordedLesson,
+  RecordRequest,
+  BallotRequest,
+  ExerciseList,
+  ExerciseReply,
+  ExerciseRequest,
+  HandInReply,
+  HandInRequest,
+  HelpRequest,
+  StepRequest,
+  CourseView,
+  Roster,
+  ClassView,
+  OpenExamRequest,
+  CopyRequest,
+  LessonScript,
+  Preparation,
+  ScriptSection,
 } from '../wire';
 import { localize } from '../text/index.svelte';
 import { currentBranch, PREPARED } from './currentBranch.svelte';
@@ -38,7 +101,9 @@ export async function serverFile(url: string, request: Sent = {}): Promise<Respo
   const address = url.slice(1);
   let response: Response;
   try {
-    response = await (OF_PREPARED.test(address) ? askPrepared(address.replace(OF_PREPARED, ''), request) : backend.fetch(address, request));
+    response = await (OF_PREPARED.test(address)
+      ? askPrepared(address.replace(OF_PREPARED, ''), request)
+      : backend.fetch(address, request));
   } catch {
     throw new ApiError('', 0);
   }
@@ -84,7 +149,8 @@ function asked(wanted: Asked): string {
 
 /** The server's API for one branch; without it, for the branch that is on the screen when a request is sent. */
 export function apiOf(branch?: string) {
-  const call = <T>(...[method, path, body]: ['GET', Address<'GET'>] | ['POST', Address<'POST'>, unknown?]) => send<T>(method, path, body, branch);
+  const call = <T>(...[method, path, body]: ['GET', Address<'GET'>] | ['POST', Address<'POST'>, unknown?]) =>
+    send<T>(method, path, body, branch);
   return {
     branch: branch ?? '',
     control: (request: ControlRequest) => call<Pace>('POST', '/api/control', request),
@@ -96,8 +162,10 @@ export function apiOf(branch?: string) {
     chaos: (request: ChaosRequest) => call<unknown>('POST', '/api/chaos', request),
     apply: (text: string, before?: string) => call<ApplyReply>('POST', '/api/apply', { text, before }),
     addShop: () => call<ApplyReply>('POST', '/api/shop'),
-    actions: (of: readonly string[], at_ns: number | null) => call<OfferGroup[]>('GET', `/api/actions?${asked({ of, at_ns })}`),
-    actionLine: (request: ActionRequest, at_ns: number | null) => call<string>('POST', `/api/action/line?${asked({ at_ns })}`, request),
+    actions: (of: readonly string[], at_ns: number | null) =>
+      call<OfferGroup[]>('GET', `/api/actions?${asked({ of, at_ns })}`),
+    previewAction: (request: ActionRequest, at_ns: number | null) =>
+      call<ActionPreview>('POST', `/api/action/preview?${asked({ at_ns })}`, request),
     act: (request: ActionRequest) => call<ActionProgress>('POST', '/api/action', request),
     actionProgress: (number: number) => call<ActionProgress>('GET', `/api/action/${number}`),
     stopAction: (number: number) => call<unknown>('POST', `/api/action/${number}/stop`),
@@ -106,19 +174,25 @@ export function apiOf(branch?: string) {
     flow: (id: number) => call<FlowReply>('GET', `/api/flow/${id}`),
     story: (flow: number, at_ns: number) => call<Story>('GET', `/api/story/flow/${flow}?${asked({ at_ns })}`),
     why: (subject: string, at_ns: number) => call<Story>('GET', `/api/story/why?${asked({ subject, at_ns })}`),
-    storyMessages: (event: number, after: number) => call<EventBrief[]>('GET', `/api/story/messages?${asked({ event, after })}`),
+    storyMessages: (event: number, after: number) =>
+      call<EventBrief[]>('GET', `/api/story/messages?${asked({ event, after })}`),
     object: (resource: string, namespace: string, name: string, at: { at_ns?: number; revision?: number } = {}) =>
       call<ObjectReply>('GET', `/api/object?${asked({ resource, namespace, name, ...at })}`),
     objects: (at_ns: number | null) => call<ObjectList>('GET', `/api/objects?${asked({ at_ns })}`),
     history: (resource: string, namespace: string, name: string, before: number | null) =>
       call<ObjectHistory>('GET', `/api/object/history?${asked({ resource, namespace, name, before })}`),
-    schema: (api_version: string, kind: string) => call<SchemaReply>('GET', `/api/schema?${asked({ api_version, kind })}`),
-    tryApply: (text: string, revision: number | null, before: string) => call<TryReply>('POST', '/api/try', { text, revision, before }),
+    schema: (api_version: string, kind: string) =>
+      call<SchemaReply>('GET', `/api/schema?${asked({ api_version, kind })}`),
+    tryApply: (text: string, revision: number | null, before: string) =>
+      call<TryReply>('POST', '/api/try', { text, revision, before }),
     events: (wanted: Asked) => call<EventPage>('GET', `/api/events?${asked(wanted)}`),
     logs: (wanted: Asked) => call<LogPage>('GET', `/api/logs?${asked(wanted)}`),
     podLogs: (wanted: Asked) => call<PodLogs>('GET', `/api/object/logs?${asked(wanted)}`),
     metrics: (fromNs: number, toNs: number, points: number) =>
-      call<MetricsReply>('GET', `/api/metrics?${asked({ from_ns: Math.max(0, Math.round(fromNs)), to_ns: Math.round(toNs), points: Math.min(1000, Math.max(10, points)) })}`),
+      call<MetricsReply>(
+        'GET',
+        `/api/metrics?${asked({ from_ns: Math.max(0, Math.round(fromNs)), to_ns: Math.round(toNs), points: Math.min(1000, Math.max(10, points)) })}`,
+      ),
     atlas: () => call<ConceptView[]>('GET', '/api/atlas'),
     scenes: () => call<SceneView[]>('GET', '/api/scenes'),
     scene: (id: string, name: string) => call<BranchView>('POST', '/api/scene', { id, name }),
@@ -146,29 +220,36 @@ export function apiOf(branch?: string) {
     resume: (text: string) => call<ExerciseList>('POST', '/api/exercises/resume', { text }),
     roster: () => call<Roster>('GET', '/api/roster'),
     classView: () => call<ClassView>('GET', '/api/class'),
-    loadClassList: async (text: string) => (await (await serverFile('./api/class/list', { method: 'POST', body: text })).json()) as ClassView,
+    loadClassList: async (text: string) =>
+      (await (await serverFile('./api/class/list', { method: 'POST', body: text })).json()) as ClassView,
     removeClassList: () => call<ClassView>('POST', '/api/class/list/remove', {}),
     newCode: (student_id: string) => call<ClassView>('POST', '/api/class/code', { student_id }),
     openExam: (request: OpenExamRequest) => call<ClassView>('POST', '/api/class/exam', request),
-    showStudent: (exercise: string, student: number) => call<ExerciseReply>('POST', '/api/roster/show', { exercise, student }),
+    showStudent: (exercise: string, student: number) =>
+      call<ExerciseReply>('POST', '/api/roster/show', { exercise, student }),
     record: (request: RecordRequest) => call<RecordedLesson>('POST', '/api/record', request),
     chapters: async () => (await call<{ chapters: ChapterView[] }>('GET', '/api/recording')).chapters,
     chapter: (number: number) => call<ChapterText>('GET', `/api/recording/${number}`),
     marks: () => call<Mark[]>('GET', '/api/marks'),
     branches: () => call<BranchView[]>('GET', '/api/branches'),
     fork: (t_ns: number, name: string) => call<BranchView>('POST', '/api/fork', { t_ns, name }),
-    changeBranch: (id: string, action: 'rename' | 'close' | 'attach', name = '') => call<BranchView[]>('POST', '/api/branch', { id, action, name }),
+    changeBranch: (id: string, action: 'rename' | 'close' | 'attach', name = '') =>
+      call<BranchView[]>('POST', '/api/branch', { id, action, name }),
     runs: () => call<RunList>('GET', '/api/runs'),
-    changeRun: (id: string, action: 'open' | 'rename' | 'delete', name = '') => call<RunList>('POST', '/api/runs', { id, action, name }),
+    changeRun: (id: string, action: 'open' | 'rename' | 'delete', name = '') =>
+      call<RunList>('POST', '/api/runs', { id, action, name }),
     newRun: (seed: number) => call<RunInfo>('POST', '/api/run', { seed }),
     open: (text: string, is_cluster = false) => call<BranchView>('POST', '/api/open', { text, is_cluster }),
-    explain: (objects: string, config: string) => call<ExplainReply>('POST', '/api/explain', { objects, config, documents: false }),
+    explain: (objects: string, config: string) =>
+      call<ExplainReply>('POST', '/api/explain', { objects, config, documents: false }),
     manifest: (at_ns: number) => call<{ text: string }>('GET', `/api/manifest?${asked({ at_ns })}`),
     subjects: () => call<Subject[]>('GET', '/api/rights/subjects'),
     rights: (user: string, groups: readonly string[], namespace: string) =>
       call<GrantedRule[]>('GET', `/api/rights?${asked({ user, groups: groups.join(','), namespace })}`),
-    mayDo: ({ body: _, ...question }: ComposedRequest) => call<AccessAnswer>('GET', `/api/rights/question?${asked(question)}`),
-    requestBody: ({ body: _, ...question }: ComposedRequest) => call<RequestBody>('GET', `/api/rights/body?${asked(question)}`),
+    mayDo: ({ body: _, ...question }: ComposedRequest) =>
+      call<AccessAnswer>('GET', `/api/rights/question?${asked(question)}`),
+    requestBody: ({ body: _, ...question }: ComposedRequest) =>
+      call<RequestBody>('GET', `/api/rights/body?${asked(question)}`),
     request: (request: ComposedRequest) => call<ComposedReply>('POST', '/api/request', request),
     access: () => call<AccessView>('GET', '/api/access'),
     present: (secret: string) => call<AccessView>('POST', '/api/access/presenter', { secret }),

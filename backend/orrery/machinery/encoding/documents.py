@@ -28,7 +28,9 @@ from orrery.kernel import localized
 from orrery.machinery.encoding.text import NotText, unicode_text
 from orrery.machinery.yaml import MAX_DEPTH, MAX_NODES, Located, ParseError, locate_yaml, parse_json
 
-__all__ = ["DocumentError", "Located", "locate_documents", "read_document", "read_documents", "read_json"]
+__all__ = [
+    "DocumentError", "Located", "locate_documents", "read_document", "read_documents", "read_json", "with_plain_spaces",
+]
 
 _SPACES = "\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff"
 _INVISIBLE = "\u200b\u2060\ufeff"
@@ -134,8 +136,13 @@ def _cleaned(text: str | bytes) -> str:
     return text
 
 
+def with_plain_spaces(text: str) -> str:
+    """Replaces no-break, full-width and similar spaces with plain ones, and removes invisible ones."""
+    return _SPECIAL_SPACE.sub(lambda space: "" if space[0] in _INVISIBLE else " ", text)
+
+
 def _plain_spaces(match: re.Match[str]) -> str:
-    return _SPECIAL_SPACE.sub(lambda space: "" if space[0] in _INVISIBLE else " ", match[0])
+    return with_plain_spaces(match[0])
 
 
 def _without_fences(text: str) -> str:

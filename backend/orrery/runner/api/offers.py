@@ -5,7 +5,8 @@ from typing import Annotated
 from pydantic import Field
 
 from orrery.kernel import localized
-from orrery.records.offers import ActionProgress, ActionRequest, OfferGroup
+from orrery.records.offers import ActionPreview, ActionProgress, ActionRequest, OfferGroup
+from orrery.records.texts import words
 from orrery.run.menus.catalogue import find_action, offers_for
 from orrery.run.menus.catalogue.subject import ClusterView
 from orrery.run.menus.clicks import MenuCommand
@@ -42,6 +43,14 @@ def line(request: ActionRequest, live_run: LiveRun, at_ns: Instant = None) -> st
     """Returns the command line that an action would run, without running it."""
     action, subject = find_action(_view(live_run, at_ns), request.action, request.of)
     return action.line(subject, action.read(subject, request.values))
+
+
+@routes.post("/action/preview")
+def preview(request: ActionRequest, live_run: LiveRun, at_ns: Instant = None) -> ActionPreview:
+    """Returns the command line that an action would run, with remarks about values that are easily misread."""
+    action, subject = find_action(_view(live_run, at_ns), request.action, request.of)
+    remarks = tuple(map(words, action.remarks(subject, request.values)))
+    return ActionPreview(line=action.line(subject, action.read(subject, request.values)), remarks=remarks)
 
 
 @routes.post("/action")

@@ -8,7 +8,7 @@ from starlette.requests import ClientDisconnect
 from orrery.kernel.localized import error_message
 from orrery.runner.pasted_documents import PasteError
 from orrery.runner.private_files import NOT_WRITABLE, NotSaved
-from orrery.runner.refusals import UNEXPECTED, Refusal, refuse
+from orrery.runner.refusals import UNEXPECTED, Refusal, refuse, refuse_field
 from orrery.server.branches.run_store import StoreNotWritable
 from orrery.server.web.api.forwarding import response_of
 
@@ -45,8 +45,7 @@ def add_error_answers(app: FastAPI) -> None:
     @app.exception_handler(RequestValidationError)
     async def invalid(request: Request, error: RequestValidationError) -> Response:
         first = error.errors()[0]
-        place = ".".join(str(part) for part in first.get("loc", ())[1:])
-        return _error(422, f"{place or 'the request'}: {first.get('msg', 'is not valid')}", place)
+        return response_of(refuse_field(first["loc"][1:], first))
 
     @app.exception_handler(HTTPException)
     async def http_error(request: Request, error: HTTPException) -> Response:

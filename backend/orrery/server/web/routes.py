@@ -117,6 +117,7 @@ ROUTES: Mapping[str, RouteRule] = {
     "GET /api/actions": RouteRule(Need.LOOK, READ),
     "GET /api/action/{number}": RouteRule(Need.ACT, READ, is_logged=False),
     "POST /api/action/line": RouteRule(Need.LOOK, READ, is_logged=False),
+    "POST /api/action/preview": RouteRule(Need.LOOK, READ, is_logged=False),
     "GET /api/run": RouteRule(Need.LOOK, READ, has_whole_run=True),
     "GET /api/run/file": RouteRule(Need.LOOK, READ, has_whole_run=True),
     # Actions in a run

@@ -3,6 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import type { Command } from '../../actions/menus/action';
   import { actingAt } from '../../actions/menus/groups';
+  import type { ActionPreview } from '../../generated/records';
   import { Loader } from '../../inspector/loader.svelte';
   import { api } from '../../state/api';
   import { localize, t } from '../../text/index.svelte';
@@ -11,12 +12,12 @@
   const { command, onsubmit }: { command: Command; onsubmit: (values: Record<string, string>) => unknown } = $props();
   const fields = untrack(() => command.form ?? []);
   const values = $state(Object.fromEntries(fields.map(({ name, value }) => [name, value])));
-  const line = new Loader<string>();
+  const preview = new Loader<ActionPreview>();
   let form: HTMLElement;
 
   $effect(() => {
     const request = { action: command.id, of: command.of, values: { ...values } };
-    untrack(() => void line.ask(JSON.stringify(request), () => api.actionLine(request, actingAt()), true));
+    untrack(() => void preview.ask(JSON.stringify(request), () => api.previewAction(request, actingAt()), true));
   });
   onMount(() => {
     const frame = requestAnimationFrame(() => {
@@ -29,7 +30,7 @@
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    if (line.loading || !line.failed) onsubmit({ ...values });
+    if (preview.loading || !preview.failed) onsubmit({ ...values });
   }
 </script>
 
@@ -46,7 +47,6 @@
           <input
             class="mono"
             inputmode={is_number ? 'numeric' : undefined}
-            maxlength="300"
             autocomplete="off"
             autocapitalize="off"
             spellcheck="false"
@@ -57,10 +57,16 @@
       </label>
     {/each}
   </div>
-  {#if line.failed}<p class="notice red" role="alert" data-testid="form-problem">
-      {line.failed === '?' ? t('app.failed') : line.failed}
+  {#if preview.failed}
+    <p class="notice red" role="alert" data-testid="form-problem">
+      {preview.failed === '?' ? t('app.failed') : preview.failed}
     </p>
-  {:else if command.line}<CommandLine line={line.value ?? command.line} />{/if}
+  {:else}
+    {#each preview.value?.remarks ?? [] as remark (remark.en)}
+      <p class="notice" role="status" data-testid="form-remark">{localize(remark)}</p>
+    {/each}
+    {#if command.line}<CommandLine line={preview.value?.line ?? command.line} />{/if}
+  {/if}
   <button type="submit" class="button {command.danger ? 'danger' : 'primary'}" data-testid="click-confirm">
     {!command.danger ? t('act.run') : localize(command.label ?? '')}
   </button>

@@ -4,10 +4,11 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig
 from orrery.machinery.quantity import units
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PRIORITYCLASSES
-from orrery.run.menus.catalogue.definition import AMOUNT, NUMBER, FormInput, MenuAction, Values
+from orrery.run.menus.catalogue.definition import FormInput, MenuAction, Values
 from orrery.run.menus.catalogue.lines import apply, workload
 from orrery.run.menus.catalogue.rollouts import IMAGE
 from orrery.run.menus.catalogue.subject import Document, MenuSubject
+from orrery.run.menus.catalogue.value_rules import CPU, NUMBER, SIZE, optional
 from orrery.run.menus.catalogue.workloads import AMOUNTS, NAME, REPLICAS
 
 ON = ("cluster",)
@@ -20,8 +21,8 @@ def _form(it: MenuSubject) -> list[FormInput]:
         FormInput("image", IMAGE, "nginx:1.27"),
         FormInput("replicas", REPLICAS, 3, NUMBER),
         FormInput("priority", localized("Priority", "우선순위"), choices=(*PRIORITIES,)),
-        FormInput("cpu", AMOUNTS["requests", "cpu"], "250m", AMOUNT),
-        FormInput("memory", AMOUNTS["requests", "memory"], "128Mi", AMOUNT),
+        FormInput("cpu", AMOUNTS["requests", "cpu"], "250m", optional(CPU)),
+        FormInput("memory", AMOUNTS["requests", "memory"], "128Mi", optional(SIZE)),
     ]
 
 

@@ -2,76 +2,65 @@
 
 import re
 import textwrap
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from orrery.kernel import LocalizedText, localized
+from orrery.machinery.encoding.documents import with_plain_spaces
 from orrery.records.offers import ActionEffect, ActionNeed, ActionOffer, ActionPlace, FormField
 from orrery.records.texts import localize, words
 from orrery.run.menus.catalogue.subject import MenuSubject
+from orrery.run.menus.catalogue.value_rules import TEXT, WORD, ValueRule
 
 Values = Mapping[str, str]
 
-MOST_REPLICAS = 10_000
-
-
-@dataclass(frozen=True, slots=True)
-class ValueRule:
-    """What a field accepts. The API server judges the rest."""
-
-    accepts: Callable[[str], object]
-    remedy: str
-    is_number: bool = False
-
-
-def numbers(least: int, most: int) -> ValueRule:
-    remedy = localized(
-        "enter a whole number from {least} to {most}", "{least}부터 {most}까지의 정수를 입력하세요.",
-        least=least, most=most,
-    )
-    return ValueRule(lambda text: re.fullmatch(r"0|[1-9][0-9]{0,8}", text) and least <= int(text) <= most, remedy, True)
-
-
-NUMBER, PORT = numbers(0, MOST_REPLICAS), numbers(1, 65_535)
-AMOUNT = ValueRule(
-    re.compile(r"([0-9]*\.?[0-9]+(m|k|[KMGT]i|[MGT])?)?").fullmatch,
-    localized("enter an amount such as 250m, 2 or 128Mi", "250m, 2, 128Mi 같은 수량을 입력하세요."),
-)
-# To kubectl, a dash at the start means an option, a dash at the end a removal, and = and , separate values.
-WORD = ValueRule(
-    re.compile(r"(?!-)[^\s=,]+(?<!-)").fullmatch,
-    localized(
-        "enter a single word without spaces, commas or = signs; it must not start or end with a dash",
-        "공백, =, 쉼표가 없고 -로 시작하거나 끝나지 않는 값을 입력하세요.",
-    ),
-)
-TEXT = ValueRule(lambda text: True, localized("enter one line of text", "한 줄로 입력하세요."))
-OPTIONAL_WORD = ValueRule(lambda text: not text or WORD.accepts(text), WORD.remedy)
+LONGEST_VALUE = 300
+_CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]")
+_FULL_WIDTH = {code: code - 0xFEE0 for code in range(0xFF01, 0xFF5F)}  # ASCII, as Korean keyboards can type it
 
 
 @dataclass(frozen=True, slots=True)
 class FormInput:
-    """A field of a form. With `choices`, the value is one of them, by default the first."""
+    """A field of a form. With `choices`, the value is one of them, by default the first. If the label and the rule
+    depend on earlier fields, `after` returns the field for their values."""
 
     name: str
     label: str
     default: object = ""
     rule: ValueRule = WORD
     choices: Sequence[str] = ()
+    after: Callable[[Values], "FormInput"] | None = None
 
     @property
     def usual(self) -> str:
         return str(self.default) or next(iter(self.choices), "")
 
     def read(self, given: Values) -> str:
-        value, rule = given.get(self.name, self.usual).strip(), self.rule
-        if self.choices:
-            some = textwrap.shorten(", ".join(self.choices), 160, placeholder=" …")
-            remedy = localized("choose one of {some}", "{some} 중에서 고르세요.", some=some)
-            rule = ValueRule(self.choices.__contains__, remedy)
-        if not (value.isprintable() and rule.accepts(value)):
-            raise ValueError(localized("{label}: {remedy}", "{label}: {remedy}", label=self.label, remedy=rule.remedy))
+        """Returns the field's value, as it was meant. Raises ValueError."""
+        value = given.get(self.name, self.usual)
+        if value in self.choices:
+            return value
+        value = with_plain_spaces(value if self.rule is TEXT else value.translate(_FULL_WIDTH)).strip()
+        if problem := self._problem(value):
+            raise ValueError(self.about(problem))
         return value
+
+    def about(self, text: str) -> LocalizedText:
+        return localized("{label}: {text}", "{label}: {text}", label=self.label, text=text)
+
+    def _problem(self, value: str) -> str:
+        if self.choices and value not in self.choices:
+            some = textwrap.shorten(", ".join(self.choices), 160, placeholder=" …")
+            return localized("choose one of {some}", "{some} 중에서 고르세요.", some=some)
+        if len(value) > LONGEST_VALUE:
+            return localized(
+                "enter at most {most} characters; this text has {count}",
+                "{most}자 이하로 입력하세요. 지금은 {count}자입니다.", most=LONGEST_VALUE, count=len(value),
+            )
+        problem = "" if self.choices else self.rule.problem(value)
+        if not problem and _CONTROL.search(value):
+            return localized("enter one line of text, without tabs", "탭 없이 한 줄로 입력하세요.")
+        return problem
 
     def field(self) -> FormField:
         return FormField(
@@ -113,13 +102,25 @@ class MenuAction:
 
     def read(self, subject: MenuSubject, given: Values) -> dict[str, str]:
         """Check the values of the form, and add the defaults. Raises ValueError."""
-        values = {each.name: each.read(given) for each in self.form(subject)} if self.form else {}
+        values = {each.name: value for each, value in self._inputs(subject, given)}
         for name in (each for each in given if each not in values):
             raise ValueError(localized(
                 "{action} currently has no field {name}: open its form again",
                 "지금은 {action} 작업에 {name} 필드가 없습니다. 양식을 다시 여세요.", action=self.id, name=name[:40],
             ))
         return values
+
+    def remarks(self, subject: MenuSubject, given: Values) -> list[LocalizedText]:
+        """Say what those values mean that are easily misread. Raises ValueError."""
+        found = ((each, each.rule.remark(value)) for each, value in self._inputs(subject, given))
+        return [each.about(remark) for each, remark in found if remark]
+
+    def _inputs(self, subject: MenuSubject, given: Values) -> Iterator[tuple[FormInput, str]]:
+        values: dict[str, str] = {}
+        for listed in self.form(subject) if self.form else ():
+            each = listed.after(values) if listed.after else listed
+            values[each.name] = each.read(given)
+            yield each, values[each.name]
 
     def offer(self, subject: MenuSubject) -> ActionOffer:
         questions = self.form(subject) if self.form else ()

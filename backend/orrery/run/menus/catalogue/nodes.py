@@ -5,11 +5,12 @@ import shlex
 from orrery.kernel import localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import RESOURCESLICES
-from orrery.run.menus.catalogue.definition import OPTIONAL_WORD, FormInput, MenuAction, Values
+from orrery.run.menus.catalogue.definition import FormInput, MenuAction, Values
 from orrery.run.menus.catalogue.lines import kubectl
 from orrery.run.menus.catalogue.objects import KEY, VALUE
 from orrery.run.menus.catalogue.placement import TAINT
 from orrery.run.menus.catalogue.subject import MenuSubject
+from orrery.run.menus.catalogue.value_rules import OPTIONAL_WORD
 
 ON = ("nodes",)
 _TAINT_FORM = (

@@ -4,9 +4,10 @@ from dataclasses import replace
 
 from orrery.kernel import localized
 from orrery.machinery.objects import is_deleting, labels_of
-from orrery.run.menus.catalogue.definition import OPTIONAL_WORD, FormInput, MenuAction
+from orrery.run.menus.catalogue.definition import FormInput, MenuAction
 from orrery.run.menus.catalogue.lines import kubectl
 from orrery.run.menus.catalogue.subject import WORKLOADS, MenuSubject
+from orrery.run.menus.catalogue.value_rules import OPTIONAL_WORD
 from orrery.terminal.tools.builtins import SHELL_TITLE
 
 KEY, VALUE = localized("Key", "키"), localized("Value", "값")

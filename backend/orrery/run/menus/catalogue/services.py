@@ -5,10 +5,11 @@ import re
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of, uid_of
 from orrery.machinery.resources import DEPLOYMENTS, NETWORKPOLICIES, PODS, SERVICES
-from orrery.run.menus.catalogue.definition import FormInput, MenuAction, Values, numbers
+from orrery.run.menus.catalogue.definition import FormInput, MenuAction, Values
 from orrery.run.menus.catalogue.lines import apply, kubectl, pairs
 from orrery.run.menus.catalogue.objects import KEY, VALUE
 from orrery.run.menus.catalogue.subject import DELETED_SERVICE, MenuSubject
+from orrery.run.menus.catalogue.value_rules import numbers
 from orrery.run.menus.catalogue.workloads import replicas, scale
 
 ON = ("services",)

@@ -5,10 +5,11 @@ import orjson
 from orrery.kernel import LocalizedText, localized
 from orrery.machinery.objects import name_of
 from orrery.machinery.resources import CONFIGMAPS, NAMESPACES, RESOURCEQUOTAS, SECRETS
-from orrery.run.menus.catalogue.definition import NUMBER, TEXT, FormInput, MenuAction, ValueRule, Values
+from orrery.run.menus.catalogue.definition import FormInput, MenuAction, Values
 from orrery.run.menus.catalogue.lines import kubectl, patch_pods
 from orrery.run.menus.catalogue.objects import KEY, VALUE
 from orrery.run.menus.catalogue.subject import ROLLING, MenuSubject, first_free
+from orrery.run.menus.catalogue.value_rules import NUMBER, TEXT, accepting
 from orrery.run.menus.catalogue.workloads import NAME
 
 _DECODED = 'go-template={{range $k, $v := .data}}{{$k}}={{$v | base64decode}}{{"\\n"}}{{end}}'
@@ -46,7 +47,7 @@ def _sources(it: MenuSubject) -> list[str]:
 
 def _mount_form(it: MenuSubject) -> list[FormInput]:
     used = [each["mountPath"].rstrip("/") for each in it.container.get("volumeMounts") or ()]
-    free = ValueRule(lambda path: path.startswith("/") and path.rstrip("/") not in used, localized(
+    free = accepting(lambda path: path.startswith("/") and path.rstrip("/") not in used, localized(
         "enter an absolute path where nothing is mounted yet", "아직 마운트에 쓰이지 않은 절대 경로를 입력하세요."
     ))
     return [

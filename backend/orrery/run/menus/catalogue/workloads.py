@@ -4,10 +4,11 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of, name_of
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, PODDISRUPTIONBUDGETS, SERVICES
 from orrery.machinery.selectors import from_object
-from orrery.run.menus.catalogue.definition import AMOUNT, NUMBER, PORT, FormInput, MenuAction, Values
+from orrery.run.menus.catalogue.definition import FormInput, MenuAction, Values
 from orrery.run.menus.catalogue.lines import kubectl, pairs, patch_pods
 from orrery.run.menus.catalogue.subject import ROLLING, MenuSubject
 from orrery.run.menus.catalogue.usage import INSTALL_METRICS, lacks_metrics
+from orrery.run.menus.catalogue.value_rules import NUMBER, PORT, amount_of, optional
 
 SCALABLE = ("deployments", "statefulsets", "replicasets", "replicationcontrollers")
 NAME, REPLICAS = localized("Name", "이름"), localized("Replicas", "레플리카 수")
@@ -51,7 +52,10 @@ def _amount(it: MenuSubject, part: str, name: str) -> str:
 
 
 def _resources_form(it: MenuSubject) -> list[FormInput]:
-    return [FormInput("-".join(key), label, _amount(it, *key), AMOUNT) for key, label in AMOUNTS.items()]
+    return [
+        FormInput("-".join(key), label, _amount(it, *key), optional(amount_of(key[1])))
+        for key, label in AMOUNTS.items()
+    ]
 
 
 def _set_resources(it: MenuSubject, form: Values) -> str:
