@@ -13,6 +13,7 @@ from orrery.simtest.outcome import SeedOutcome, SeedTotals
 PROFILES = {
     **{name: f"orrery.simtest.{name}.profile" for name in ("raft", "etcd", "scheduler", "api", "cluster")},
     "diagnosis": "orrery.witness.profile",
+    "values": "orrery.boundary_values.profile",
 }
 BATCH_S = 1.0  # work for a process at a time
 

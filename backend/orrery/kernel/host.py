@@ -155,7 +155,7 @@ class Host:
         number = self.kernel.trace.emit(HostStarted(source=self.name))
         self.kernel.fault_causes.note(self.name, 0)
         cause = self.kernel.cause
-        for process in self.processes.values():
+        for process in list(self.processes.values()):  # booting removes what the containers left behind
             if process.supervised and process.starts_at_boot():
                 self.kernel.fault_causes.attribute_to(number)
                 process.start()

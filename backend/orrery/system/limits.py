@@ -6,8 +6,8 @@ import os
 import signal
 import threading
 import time
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 
 LOOK_S = 1.0
 
@@ -36,6 +36,37 @@ def step_timer(most_cpu_s: float) -> Callable[[], object]:
 
     threading.Thread(target=watch, daemon=True).start()  # Windows does not fork, so a second thread does no harm
     return begin_step
+
+
+class OutOfTime(BaseException):
+    """Raised wherever the process is when a step has used up its CPU time."""
+
+
+@contextmanager
+def raising_limits(most_cpu_s: float, more_bytes: int) -> Iterator[Callable[[], object]]:
+    """Limits the block's CPU time for each step, and its additional memory. Yields a function that begins a step.
+
+    Unlike the other limits, these raise OutOfTime and MemoryError, and end with the block. Windows has neither.
+    """
+    if not hasattr(signal, "setitimer"):
+        yield lambda: None
+        return
+    import resource
+
+    import psutil
+
+    def give_up(*_: object) -> None:
+        raise OutOfTime(f"one step took more than {most_cpu_s:g} CPU seconds")
+
+    handler, memory = signal.signal(signal.SIGPROF, give_up), resource.getrlimit(resource.RLIMIT_DATA)
+    with suppress(ValueError, OSError):  # the system has a lower limit, or does not support this one
+        resource.setrlimit(resource.RLIMIT_DATA, (psutil.Process().memory_info().vms + more_bytes, memory[1]))
+    try:
+        yield lambda: signal.setitimer(signal.ITIMER_PROF, most_cpu_s, most_cpu_s)
+    finally:
+        signal.setitimer(signal.ITIMER_PROF, 0)
+        signal.signal(signal.SIGPROF, handler)
+        resource.setrlimit(resource.RLIMIT_DATA, memory)
 
 
 def limit_cpu(most_s: int) -> None:

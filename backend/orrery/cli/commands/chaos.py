@@ -9,7 +9,7 @@ from orrery.cli.options import PAGE_PORT, ray_option
 from orrery.cli.progress import Progress
 from orrery.cli.values import Seed
 from orrery.runner.cores import usable_cores
-from orrery.simtest.outcome import MinimalFailure
+from orrery.simtest.outcome import MinimalFailure, SeedOutcome
 
 if TYPE_CHECKING:
     from orrery.server.remote.seeds import ClusterExecutor
@@ -55,6 +55,8 @@ def command(
     diagnosis the demo shop or a random application undergoes one to three faults, bad edits and repairs. What the page
               shows must match the results of real client requests, an outage must shrink without the inputs that are
               blamed for it, "Try again" must help, and a countdown must end with its event or be withdrawn for a reason
+    values    50 boundary values per seed, in objects, forms, commands and faults. The objects live through a node's
+              crash and their deletion. Nothing may raise an internal error or hang, and a new Pod must start afterwards
 
     A failing run is repeated with fewer and fewer faults. The smallest set that still fails is printed, and the exit
     code is 1. Ctrl-C stops with a summary. The same seed gives the same run on any machine.
@@ -84,7 +86,8 @@ def command(
             click.echo(line)
         for outcome in run.tally.failures[:MAX_SHOWN]:
             progress.say(f"reducing the faults of seed {outcome.seed} ...")
-            for line in shown(profile, members, outcome.seed):
+            lines = _script(outcome, members) if profile == "values" else shown(profile, members, outcome.seed)
+            for line in lines:
                 click.echo(line)
     if run.tally.failures or missed:
         return FAILED
@@ -147,6 +150,14 @@ def shown(profile: str, members: int, seed: int) -> list[str]:
     lines += [f"    {fault}" for fault in failure.script]
     lines.append(f"  to reproduce: orrery chaos --profile {profile} --members {members} --first {seed} --seeds 1")
     return lines + _replay_lines(failure, members, profile) if profile in REPLAYABLE else lines
+
+
+def _script(outcome: SeedOutcome, members: int) -> list[str]:
+    """The errors of a seed of boundary values, with a script for the first."""
+    from orrery.boundary_values.profile import script_for
+
+    errors = [f"seed {outcome.seed}: {each.invariant}: {each.text}" for each in outcome.broken]
+    return ["", *errors, "This Python script reproduces the first error:", "", *script_for(outcome, members)]
 
 
 def _replay_lines(failure: MinimalFailure, members: int, profile: str) -> list[str]:

@@ -1,0 +1,78 @@
+"""The profile `values` finds nothing in a sample of seeds, and finds each kind of planted error."""
+
+import subprocess
+import sys
+
+import pytest
+from samples import one_in
+
+from orrery.boundary_values import page, profile
+from orrery.boundary_values.drawing import random_entries
+from orrery.boundary_values.entries import FaultEntry, FieldEntry, FormEntry, apply
+from orrery.boundary_values.fields import sample, sample_names
+from orrery.boundary_values.world import config_of
+from orrery.cli.application import run
+from orrery.kernel import trace
+from orrery.run.menus.catalogue import ACTIONS
+from orrery.runner.api import offers
+
+pytestmark = pytest.mark.integration
+
+HUGE_MEMORY = FormEntry("run-custom", "", "cluster", 4, "99999999T")
+
+
+@pytest.mark.parametrize("seed", one_in(4, range(1, 9)))
+def test_a_seed_finds_no_error(seed, capsys):
+    assert run(["chaos", "--profile", "values", "--members", "1", "--first", str(seed), "--seeds", "1"]) == 0
+    assert "values accepted" in capsys.readouterr().out
+
+
+def test_every_sample_is_valid_and_every_form_and_fault_is_drawn():
+    with page.open_page(1, config_of(1)) as opened:
+        refused = [
+            (name, each["kind"]) for number, name in enumerate(sample_names()) for each in sample(name)
+            if not apply(opened, [each], f"v{number}")
+        ]
+    assert not refused and not opened.broken
+    entries = [each for seed in range(200) for each in random_entries(seed)]
+    assert {each.action for each in entries if isinstance(each, FormEntry)} == {
+        name for name, action in ACTIONS.items() if action.form
+    }
+    assert {each.body.get("fault") for each in entries if isinstance(each, FaultEntry)} >= {"skew-clock", "partition"}
+
+
+def test_errors_of_components_projections_and_routes_and_hangs_are_found(monkeypatch):
+    def hang(*_):
+        while True:
+            pass
+
+    with page.open_page(1, config_of(1)) as opened:
+        monkeypatch.setattr(offers, "offers_for", lambda *_: 1 / 0)
+        opened.get("/actions", of="cluster")
+        opened.run.store.touch(opened.run.kernel.now_ns, "planted", lambda: [][0])
+        opened.run.kernel.process("cp-1/kube-scheduler").call_later(1, {}.__getitem__, "planted")
+        opened.play(1)
+        monkeypatch.setattr(offers, "offers_for", lambda *_: int("many"))
+        opened.get("/actions", of="cluster")
+    monkeypatch.setattr(page, "MOST_CPU_S", 0.1)
+    with page.open_page(1, config_of(1)) as hung:
+        hung.run.kernel.call_soon(hang)
+        hung.play(1)
+    found = [(each.invariant, each.text) for each in (*opened.broken.values(), *hung.broken.values())]
+    assert [(invariant, text.partition(" at ")[0].partition(":")[0]) for invariant, text in found] == [
+        ("NoCrash", "ZeroDivisionError in a route"), ("NoCrash", "IndexError in the display"),
+        ("NoCrash", "KeyError in a simulated component"), ("Answered", "GET /actions is refused"),
+        ("NoHang", "OutOfTime in the run's process"),
+    ]
+
+
+def test_a_failure_prints_a_script_with_only_the_guilty_value(monkeypatch, capsys):
+    harmless = FieldEntry("plain", (1, "spec", "replicas"), 0)
+    monkeypatch.setattr(profile, "random_entries", lambda seed: [HUGE_MEMORY, harmless])
+    monkeypatch.setattr(trace, "_with_encoded_integers", lambda value, plain: value)
+    assert run(["chaos", "--profile", "values", "--members", "1", "--seeds", "1"]) == 1
+    script = capsys.readouterr().out.partition("reproduces the first error:\n")[2]
+    assert repr(HUGE_MEMORY) in script and "FieldEntry" not in script
+    planted = "from orrery.kernel import trace\ntrace._with_encoded_integers = lambda value, plain: value\n"
+    done = subprocess.run([sys.executable, "-c", planted + script], capture_output=True, text=True, check=True)
+    assert "Integer exceeds 64-bit range" in done.stdout
