@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from browser_stage import Stage
 from live_server import LiveServer
+from own_applications import budget, text_of, workload
 from playwright.sync_api import Browser
 
 pytestmark = pytest.mark.integration
@@ -44,6 +45,36 @@ def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_
     finally:
         live.page.close()
         past.page.close()
+        again.close()
+
+
+@pytest.mark.long
+def test_a_blocked_drain_can_be_stopped_after_the_server_was_killed(chromium: Browser, tmp_path: Path) -> None:
+    killed = LiveServer(tmp_path)
+    try:
+        stage = Stage(chromium.new_page(locale="en-US"), killed, screenshots=False)
+        killed.real_time()
+        web = workload("web", pod={"nodeSelector": {"kubernetes.io/hostname": "worker-1"}})
+        killed.post("/api/apply", {"text": text_of(web, budget("web", minAvailable=1))})
+        stage.open()
+        stage.go("overview")
+        stage.advance_until("the Pod is running", lambda: stage.page.locator("[data-pod][title^=web-]").count())
+        stage.advance(10)
+        stage.part("open-host:worker-1").click()
+        stage.part("menu-drain").click()
+        stage.expect(lambda: "disruption budget" in stage.shown("click-output"))
+    finally:
+        killed.process.kill()
+        killed.process.wait()
+    stage.wait("the page says that the server is gone", stage.part("connection-lost").count)
+
+    again = LiveServer(tmp_path, earlier=killed)
+    try:
+        stage.wait("the run continues", lambda: stage.shown("run-change") or stage.shown("run-problem"))
+        stage.part("click-stop").click()
+        stage.expect(lambda: again.get("/api/action/1")[1]["status"] == 130)
+    finally:
+        stage.page.close()
         again.close()
 
 

@@ -44,7 +44,7 @@ class Observer:
     def __init__(self, run: SceneRun) -> None:
         self._run = run
         self.saved: dict[str, Any] = {}
-        self.last: Callable[[], dict[str, Any]] = lambda: {"ok": False, "output": "", "line": ""}
+        self.last: Callable[[], dict[str, Any]] = lambda: {"ok": False, "output": "", "line": "", "changed": False}
         self.printed: Callable[[], str] = lambda: str(self.last()["output"])
         self._tracker = RequestTracker()
         self._placements = SchedulerChoices(run.projections.objects)
