@@ -1,5 +1,6 @@
 """A run that is used through its HTTP API, as the page uses it, and the internal errors that occur in it."""
 
+import gc
 import json
 import logging
 import traceback
@@ -129,6 +130,7 @@ def open_page(seed: int, config: ClusterConfig) -> Iterator[Page]:
     log = logging.getLogger("orrery")
     collect_rarely()
     ignore_ended_clusters()
+    gc.collect()  # frees the cluster of the last seed
     with raising_limits(MOST_CPU_S, MOST_BYTES) as begin_step:
         page = Page(seed, config, begin_step)
         log.addHandler(handler := _LoggedErrors(page))

@@ -7,6 +7,7 @@ Nothing here waits: the program around the run calls `play` and `timers.run_due`
 import secrets
 from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import contextmanager
+from functools import cached_property
 from math import inf
 from typing import Any
 
@@ -16,8 +17,10 @@ from orrery.kernel import Input, Process, localized
 from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.records.frames import RecordSnapshot
 from orrery.records.time import ControlRequest, Pace, RunInfo
+from orrery.run.dashboard.inventory import Inventory
 from orrery.run.documents import RunDocument
 from orrery.run.menus.clicks import Clicks
+from orrery.run.narration.sequence import Sequences
 from orrery.run.pace.controller import PaceController
 from orrery.run.pace.patience import Patience
 from orrery.run.simulation import Simulation
@@ -117,6 +120,15 @@ class LiveRun(Simulation):
         self.is_poked = False  # the next frame should come at once
         self._left: tuple[object, ...] = ()
         self.kernel.inbox.refuse = self._refuse
+
+    @cached_property
+    def inventory(self) -> Inventory:
+        return Inventory(self.kernel, self.projections.object_versions)
+
+    @cached_property
+    def sequences(self) -> Sequences:
+        projections = self.projections
+        return Sequences(self.kernel, self.history, projections.flows, projections.watch_requests, projections.outlines)
 
     @property
     def shows_reasons(self) -> bool:

@@ -1,7 +1,6 @@
 """Objects: lists, one object at an instant or in a version, its history, its logs, and dry runs of an apply."""
 
 from typing import Annotated
-from weakref import WeakKeyDictionary
 
 from pydantic import Field
 
@@ -45,16 +44,6 @@ Instant = Annotated[int | None, Field(ge=0)]
 routes = Routes()
 
 
-known: WeakKeyDictionary[LiveRun, Inventory] = WeakKeyDictionary()
-
-
-def inventory_of(live_run: LiveRun) -> Inventory:
-    found = known.get(live_run)
-    if found is None:
-        found = known[live_run] = Inventory(live_run.kernel, live_run.projections.object_versions)
-    return found
-
-
 @routes.get("/objects")
 def objects(
     live_run: LiveRun, at_ns: Instant = None, resource: Text = "", namespace: Text = "", search: Text = "",
@@ -69,7 +58,7 @@ def objects(
     `limit`: The largest number of rows. Events are left out first, then healthy objects.
     404: There is no such resource.
     """
-    inventory = inventory_of(live_run)
+    inventory = live_run.inventory
     at = shown_instant(live_run, at_ns)
     if resource and inventory.find(resource) is None:
         raise Refusal(404, unknown_resource(resource), "resource")
@@ -99,7 +88,7 @@ def object_(
     403: This belongs to an exercise's setup, which is still hidden.
     404: The resource, the object or the version does not exist.
     """
-    inventory = inventory_of(live_run)
+    inventory = live_run.inventory
     past = _past(inventory, resource, namespace, name)
     at = shown_instant(live_run, at_ns)
     version = past.at(at)
@@ -143,7 +132,7 @@ def pod_logs(
     404: Objects of this kind have no logs.
     """
     need_aid(live_run, "pictures")
-    inventory = inventory_of(live_run)
+    inventory = live_run.inventory
     kind = inventory.find(resource)
     if kind is None or kind not in (PODS, *WITH_PODS):
         message = localized(
@@ -169,7 +158,7 @@ def history(
     `limit`: The largest number of versions.
     404: The resource or the object does not exist.
     """
-    inventory = inventory_of(live_run)
+    inventory = live_run.inventory
     past = _past(inventory, resource, namespace, name)
     versions, more = inventory.versions(past, before, limit)
     shown = [each for each in versions if each.t_ns >= shown_from_ns(live_run)]
@@ -185,7 +174,7 @@ async def try_(request: TryRequest, live_run: LiveRun) -> TryReply:
     """Returns what POST /api/apply would change, without storing anything."""
     documents = read_objects(request.text)
     before = read_before(request.before, documents)
-    results = await try_documents(live_run, documents, inventory_of(live_run), request.revision, before)
+    results = await try_documents(live_run, documents, live_run.inventory, request.revision, before)
     return TryReply(results=tuple(results))
 
 

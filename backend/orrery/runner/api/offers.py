@@ -11,7 +11,7 @@ from orrery.run.menus.catalogue import find_action, offers_for
 from orrery.run.menus.catalogue.subject import ClusterView
 from orrery.run.menus.clicks import MenuCommand
 from orrery.runner.api.aids import shown_instant
-from orrery.runner.api.objects import Instant, inventory_of
+from orrery.runner.api.objects import Instant
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import Refusal
 from orrery.runner.routes import Routes
@@ -24,7 +24,7 @@ routes = Routes()
 def _view(live_run: LiveRun, at_ns: int | None = None) -> ClusterView:
     attempt = live_run.exercise.attempt
     from_ns = attempt.begun_ns if attempt else 0  # its preparation would give the answer away
-    return ClusterView(live_run, inventory_of(live_run), shown_instant(live_run, at_ns), from_ns)
+    return ClusterView(live_run, live_run.inventory, shown_instant(live_run, at_ns), from_ns)
 
 
 @routes.get("/actions")

@@ -1,21 +1,16 @@
 """A flow as a sequence diagram."""
 
 from typing import Annotated
-from weakref import WeakKeyDictionary
 
 from pydantic import Field
 
 from orrery.records.sequence import SequenceReply
-from orrery.run.narration.sequence import Sequences
 from orrery.runner.api.aids import need_shown_flow
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import unknown_flow
 from orrery.runner.routes import Routes
 
 routes = Routes()
-
-
-known: WeakKeyDictionary[LiveRun, Sequences] = WeakKeyDictionary()
 
 
 @routes.get("/sequence/{flow}")
@@ -28,13 +23,7 @@ def sequence(flow: int, live_run: LiveRun, after: Annotated[int, Field(ge=0)] = 
     404: The flow is no longer in the recording, or has not started yet.
     """
     need_shown_flow(live_run, flow)
-    sequences = known.get(live_run)
-    if sequences is None:
-        projections = live_run.projections
-        sequences = known[live_run] = Sequences(
-            live_run.kernel, live_run.history, projections.flows, projections.watch_requests, projections.outlines
-        )
     try:
-        return sequences.reply(flow, after)
+        return live_run.sequences.reply(flow, after)
     except KeyError:
         raise unknown_flow(flow) from None
