@@ -79,6 +79,16 @@ def test_invalid_messages_are_answered_in_the_terminal_and_many_terminals_can_be
     asyncio.run(visit())
 
 
+def test_a_binary_frame_closes_the_terminal_with_a_reason(server: LiveServer) -> None:
+    async def visit() -> None:
+        async with websockets.connect(_url(server)) as socket:
+            await socket.send(b"ls")
+            await socket.wait_closed()
+            assert (socket.close_code, socket.close_reason) == (1008, "a terminal accepts only text frames")
+
+    asyncio.run(visit())
+
+
 def test_a_new_run_starts_a_new_session(server: LiveServer) -> None:
     async def visit() -> None:
         async with websockets.connect(_url(server)) as socket:

@@ -29,6 +29,8 @@ from orrery.teaching.exercises.shortcuts import ShortcutRefused
 
 F = TypeVar("F", bound=Callable[..., Any])
 
+LARGEST = 2**63 - 1
+
 log = logging.getLogger("orrery.run")
 
 
@@ -163,7 +165,20 @@ def _arguments(route: Route, parts: Mapping[str, str], query: str, body: bytes) 
     if route.body is not None:
         name, adapter = route.body
         arguments[name] = adapter.validate_json(body or b"null")
-    return arguments
+    return {name: _within_64_bits(value) for name, value in arguments.items()}
+
+
+def _within_64_bits(value: Any) -> Any:
+    """Replaces each integer that does not fit into 64 bits with the nearest one that does. Both are beyond all instants
+    and numbers of a run, so they mean the same, but only the second can be divided and sent on."""
+    if isinstance(value, BaseModel):
+        changed = {name: fitted for name, each in value if (fitted := _within_64_bits(each)) != each}
+        return value.model_copy(update=changed)
+    if isinstance(value, dict):
+        return {name: _within_64_bits(each) for name, each in value.items()}
+    if isinstance(value, list | tuple):
+        return type(value)(map(_within_64_bits, value))
+    return max(-LARGEST, min(value, LARGEST)) if type(value) is int else value
 
 
 def _reply(route: Route, answer: Any) -> HttpReply:

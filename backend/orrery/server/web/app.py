@@ -4,10 +4,11 @@
 """
 
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from fastapi import APIRouter, FastAPI, Request, Response, WebSocket
+from fastapi import APIRouter, FastAPI, Request, Response, WebSocket, WebSocketDisconnect
 from fastapi.responses import PlainTextResponse
 from starlette.exceptions import HTTPException
 
@@ -48,8 +49,11 @@ from orrery.server.web.api import (
 )
 from orrery.server.web.api.forwarding import ask_run, branch_of
 from orrery.server.web.errors import add_error_answers
+from orrery.server.web.json_bodies import JsonRoute
 from orrery.server.web.terminals import REFUSED, TerminalOptions, Terminals, close_reason
 from orrery.server.web.viewers import Viewers
+
+Serve = Callable[[WebSocket, Person], Awaitable[None]]
 
 MAX_VIEWERS = 500
 
@@ -128,7 +132,7 @@ def create_api(
     _add_sockets(app, guard, viewers, terminals)
     if first is not None:
         app.include_router(first)
-    api = app.state.api = APIRouter(prefix="/api")
+    api = app.state.api = APIRouter(prefix="/api", route_class=JsonRoute)
     access_routes.add(api, manager, guard, viewers)
     lesson_routes.add(api, manager, lessons, viewers, voters)
     class_list.add(api, lessons, exercise_service, ExamService(manager, exercise_service), people)
@@ -149,7 +153,11 @@ def create_api(
 
 
 def _add_sockets(app: FastAPI, guard: Guard, viewers: Viewers, terminals: Terminals) -> None:
-    async def admit(socket: WebSocket, language: str, serve: Callable[[WebSocket, Person], Awaitable[None]]) -> None:
+    async def admit(socket: WebSocket, language: str, serve: Serve) -> None:
+        with suppress(WebSocketDisconnect):  # the client may leave at any moment, even while it is being refused
+            await check_and_serve(socket, language, serve)
+
+    async def check_and_serve(socket: WebSocket, language: str, serve: Serve) -> None:
         try:
             person = guard.check_socket(socket)
         except Refusal as error:

@@ -99,12 +99,20 @@ def _line_in(text: str) -> str | None:
     return str(frame.get("text", "")) if isinstance(frame, dict) and frame.get("type") == "line" else None
 
 
+async def _receive_text(socket: WebSocket) -> str:
+    """Returns the next frame. Raises Refusal if it is binary."""
+    try:
+        return await socket.receive_text()
+    except KeyError:
+        raise Refusal(422, "a terminal accepts only text frames") from None
+
+
 async def _relay(socket: WebSocket, session: RunCall, on_frame: Callable[[str], object]) -> None:
     """Until the run ends the session. Raises WebSocketDisconnect when the page does."""
 
     async def read() -> None:
         while True:
-            text = await socket.receive_text()
+            text = await _receive_text(socket)
             on_frame(text)
             session.send(text)
             await asyncio.sleep(PAUSE_S)
