@@ -14,12 +14,13 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import click
 import pytest
 from command_lines import WrongLine, check
 from live_server import LiveServer
-from manual import BLOCK, BY_REAL_CLIENTS, GUIDES, MANUAL, PRINTS, ROOT, blocks_of
+from manual import BLOCK, BY_REAL_CLIENTS, DOCS, GUIDES, MANUAL, PRINTS, ROOT, blocks_of
 from manual_session import type_example
 from real_tools import tools
 from samples import one_in
@@ -37,6 +38,7 @@ pytestmark = pytest.mark.integration
 
 LISTS = "compatibility.md"  # its `text` blocks list names
 CHECKED_WITH_OUTPUT = "orrery check examples/bookshop.yaml --fail-on never\n"  # by test_check_command.py
+USES_A_SERVER = DOCS / "guides" / "script.md"  # its Python example
 CHANGE_ORRERY = ("add-a-controller.md", "add-an-image.md", "add-a-tool.md")
 LONG = (
     "autoscaling.md", "check.md", "check-in-ci.md", "dropped-requests.md", "extend-the-api.md", "find-bugs.md",
@@ -91,7 +93,7 @@ FILES = {
 }
 
 
-def blocks(language: str) -> list[object]:
+def blocks(language: str) -> list[Any]:
     """The manual's examples in that language, each with its page, as parameters of a test."""
     found = []
     for page in MANUAL:
@@ -235,7 +237,21 @@ def test_a_yaml_example_is_valid(page: Path, text: str, folder: Path) -> None:
         assert parse(text, base=folder).workers
 
 
-@pytest.mark.parametrize(("page", "text"), blocks("python"))
+def test_the_script_that_crashes_a_worker_prints_the_story(tmp_path: Path) -> None:
+    (text,) = blocks_of(USES_A_SERVER, "python")
+    live = LiveServer(tmp_path, "--demo")
+    try:
+        assert live.post("/api/control", {"action": "mode", "mode": "fastest"})[0] == 200
+        script = text.replace("127.0.0.1:8000", f"127.0.0.1:{live.port}")
+        done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, timeout=HANG_S)
+    finally:
+        live.close()
+    assert done.returncode == 0, done.stderr
+    titles = re.findall(r"(?m)^\d+s (.+)$", done.stdout)
+    assert (titles[0], titles[-1]) == ("Power lost", "Recovered") and "NotReady" in titles
+
+
+@pytest.mark.parametrize(("page", "text"), [each for each in blocks("python") if each.values[0] != USES_A_SERVER])
 def test_a_python_example_runs(page: Path, text: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(folder)
     objects = [*parse_yaml(FILES["cluster.yaml"]), *parse_yaml(FILES["new-pod.yaml"])]
