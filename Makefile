@@ -23,8 +23,8 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .PHONY: help run test test-integration test-long test-share test-python test-frontend test-browser setup check check-python \
-        check-frontend pythons kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos mutants \
-        mutants-random equivalence atlas frames film docs pictures lock wheels lowest browser clean
+        check-frontend pythons kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos fuzz mutants \
+        mutants-random api-fuzz equivalence atlas frames film docs pictures lock wheels lowest browser clean
 
 help: ## list these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -111,11 +111,17 @@ chaos: $(VENV)/dev.stamp ## test individual components and whole clusters under 
 	$(BIN)/orrery chaos --profile cluster --seeds $$(( $(or $(SEEDS),20000) / 200 + 1 )) $(ARGS)
 	$(BIN)/orrery chaos --profile diagnosis --seeds $$(( $(or $(SEEDS),20000) / 200 + 1 )) $(ARGS)
 
+fuzz: $(VENV)/dev.stamp ## feed our own parsers with changed examples, on Linux (ARGS="--seconds 300 jq awk")
+	$(PY) tests/parsers/fuzz.py $(ARGS)
+
 mutants: $(VENV)/dev.stamp ## plant known bugs, and check that the test runs find each one
 	$(BIN)/orrery chaos --mutants $(ARGS)
 
 mutants-random: $(VENV)/dev.stamp ## count how many of 100 random bugs the tests find (ARGS="--group controllers --seed 7")
 	$(PY) tests/mutation/measure.py $(ARGS)
+
+api-fuzz: $(VENV)/dev.stamp ## send generated requests to every route in /openapi.json, with a new seed (ARGS="--seed 7 --only fault")
+	PYTHONPATH=backend:tests/support $(PY) tests/web/generated_requests.py $(ARGS)
 
 equivalence: $(VENV)/dev.stamp ## compare the scheduler's fast decisions with simple ones (CLUSTERS=10000)
 	PYTHONPATH=backend $(PY) tests/scheduler/equivalence.py $(or $(CLUSTERS),10000)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from time import monotonic
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 from weakref import WeakKeyDictionary
 
 import orjson
@@ -30,8 +30,13 @@ _collecting: WeakKeyDictionary[LiveRun, dict[str, tuple[DetailCollector, Iterato
 _collecting = WeakKeyDictionary()
 
 
+class StatusAndBody(NamedTuple):
+    status: int
+    body: Any
+
+
 @routes.post("/answers")
-@returns(list[tuple[int, Any]])
+@returns(list[StatusAndBody])
 def answers(live_run: LiveRun, asked: AnswersRequest) -> HttpReply:
     """Answers many GET requests about events, flows, stories, objects, logs, charts and pictures at once.
 
