@@ -119,3 +119,19 @@ def test_integers_can_be_formatted_as_quantities() -> None:
     assert quantity.format_units(110) == "110"
     assert quantity.format_bytes(16 * 2**30) == "16Gi"
     assert quantity.format_bytes(1000) == "1k"
+
+
+def test_a_long_text_is_refused_before_it_is_matched() -> None:
+    """Matching it would take hours."""
+    assert not quantity.is_valid("1" * 60_000 + "x")
+
+
+@pytest.mark.parametrize("text", ["1e100", "-1e100", "9" * 60 + "E", "0." + "9" * 60 + "e100"])
+def test_every_result_can_be_read_again(text: str) -> None:
+    results = quantity.stored(text), quantity.add(text, text), quantity.format_milli(1000 * quantity.milli(text))
+    assert all(map(quantity.is_valid, results))
+
+
+def test_a_quantity_above_the_limit_is_refused() -> None:
+    with pytest.raises(ValueError, match="above 1e100"):
+        quantity.nano("21e100")

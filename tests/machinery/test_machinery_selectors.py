@@ -145,3 +145,10 @@ def test_commas_and_equals_signs_in_values_are_escaped() -> None:
     selector = parse_field_selector(EVENTS, r"reason=a\,b\=c")
     assert selector.matches({"reason": "a,b=c"})
     assert str(selector) == r"reason=a\,b\=c"
+
+
+@pytest.mark.parametrize("value", ["1_0", "٣", "9" * 20])
+def test_only_integers_of_64_bits_are_compared(value: str) -> None:
+    assert not selectors.parse_label_selector("n>1").matches({"n": value})
+    with pytest.raises(ValueError, match="must be an integer"):
+        selectors.parse_label_selector(f"n>{value}")

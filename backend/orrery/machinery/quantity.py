@@ -13,7 +13,8 @@ from typing import Literal
 Format = Literal["DecimalSI", "BinarySI", "DecimalExponent"]
 
 _NANO = 10**9
-_LONGEST = 64
+_LONGEST = 128  # characters; the canonical form of every value fits
+_LARGEST = 10**100 * _NANO  # a larger quantity is refused, and a sum stops here
 _LARGEST_BINARY = (2**63 - 1) * _NANO
 _PATTERN = re.compile(r"([+-]?)([0-9]*\.?[0-9]*)([eEinumkKMGTP]*)([+-]?[0-9]*)")
 _DECIMAL_POWERS = {"n": -9, "u": -6, "m": -3, "": 0, "k": 3, "M": 6, "G": 9, "T": 12, "P": 15, "E": 18}
@@ -24,12 +25,13 @@ _BINARY_SUFFIXES = ("", *_BINARY_POWERS)
 FORMAT_ERROR = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
 NUMBER_ERROR = "unable to parse numeric part of quantity"
 SUFFIX_ERROR = "unable to parse quantity's suffix"
+SIZE_ERROR = "quantities above 1e100 are not simulated"
 
 
 @lru_cache(maxsize=4096)
 def _parse(text: str) -> tuple[int, Format]:
-    match = _PATTERN.fullmatch(text)
-    if match is None or not text or len(text) > _LONGEST:
+    match = _PATTERN.fullmatch(text) if 0 < len(text) <= _LONGEST else None
+    if match is None:
         raise ValueError(FORMAT_ERROR)
     sign, number, suffix, exponent = match.groups()
     whole, _, fraction = number.partition(".")
@@ -55,6 +57,8 @@ def _parse(text: str) -> tuple[int, Format]:
     value = scaled * 10**power if power >= 0 else _ceil_div(scaled, 10**-power)
     if form == "BinarySI":
         value = min(value, _LARGEST_BINARY)
+    if value > _LARGEST:
+        raise ValueError(SIZE_ERROR)
     return (-value if sign == "-" else value), form  # type: ignore[return-value]
 
 
@@ -183,7 +187,7 @@ def format_bytes(value: int) -> str:
 def _format(value: int, form: Format) -> str:
     if value == 0:
         return "0"
-    sign, rest = ("-", -value) if value < 0 else ("", value)
+    sign, rest = "-" if value < 0 else "", min(abs(value), _LARGEST)
     if form == "BinarySI" and rest >= 1024 * _NANO and rest % _NANO == 0:  # otherwise it would be rounded
         amount, level = rest // _NANO, 0
         while amount % 1024 == 0 and level < len(_BINARY_SUFFIXES) - 1:

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
+from orrery.machinery.expressions.numbers import parse_int
 from orrery.machinery.validation import names
 
 OPERATORS = {"In": "in", "NotIn": "notin", "Exists": "exists", "DoesNotExist": "!", "Gt": "gt", "Lt": "lt"}
@@ -53,7 +54,7 @@ class Requirement:
 
 def _compares(value: str, operator: str, bound: str) -> bool:
     try:
-        left, right = int(value), int(bound)
+        left, right = parse_int(value), parse_int(bound)
     except ValueError:
         return False
     return left > right if operator == "gt" else left < right
@@ -148,15 +149,12 @@ def _requirement(expression: Mapping[str, Any]) -> Requirement:
 
 # The text form: "app=web,tier in (a,b),!legacy"
 
-_TOKEN = re.compile(r"\s*(==|!=|=|!|<|>|\(|\)|,|[^\s!=<>(),]+)")
+_TOKEN = re.compile(r"==|!=|[=!<>(),]|[^\s!=<>(),]+")
 
 
 def parse_label_selector(text: str) -> LabelSelector:
     """A selector as clients write it in ``labelSelector=``."""
-    tokens = _TOKEN.findall(text)
-    if _TOKEN.sub("", text).strip():
-        raise ValueError(f"unable to parse requirement: couldn't parse the selector string {text!r}")
-    parser = _SelectorParser([*tokens, ""])
+    parser = _SelectorParser([*_TOKEN.findall(text), ""])
     requirements: list[Requirement] = []
     while parser.peek():
         requirements.append(parser.requirement())
@@ -214,7 +212,7 @@ class _SelectorParser:
 
     def number(self) -> str:
         text = self.identifier()
-        if not re.fullmatch(r"\d{1,19}", text) or int(text) >= 1 << 63:
+        if not re.fullmatch(r"[0-9]{1,19}", text) or int(text) >= 1 << 63:
             raise ValueError("unable to parse requirement: for 'Gt', 'Lt' operators, the value must be an integer")
         return text
 

@@ -7,12 +7,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from functools import reduce
 from typing import Any
 
 from orrery.machinery.encoding.go_json import compact_json
+from orrery.machinery.expressions.limits import MAX_NESTING, WorkLimit
+from orrery.machinery.expressions.numbers import parse_int
 
-Step = Callable[[list[Any]], list[Any]]
+MAX_STEPS = 2_000_000  # for one document: each value that is visited, and each 32 characters of the result
+
+Step = Callable[[list[Any], WorkLimit], list[Any]]
 
 
 class PathError(ValueError):
@@ -21,6 +24,7 @@ class PathError(ValueError):
 
 _TOKEN = re.compile(r"'((?:[^'\\]|\\.)*)'|\"((?:[^\"\\]|\\.)*)\"")
 _FIELD = re.compile(r"(?:\\.|[^\s.\[\]{}'\"\\()=<>!,])+")
+_LEVELS = {"range": 1, "end": -1}
 _ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "\\": "\\", "'": "'", '"': '"', "a": "\a", "b": "\b", "f": "\f", "v": "\v"}
 
 
@@ -45,42 +49,69 @@ class Template:
     def __init__(self, text: str, *, missing_ok: bool = True) -> None:
         self._missing_ok = missing_ok
         self._nodes = list(_nodes(text))
+        depth = 0
+        for kind, _ in self._nodes:
+            depth = _checked(max(0, depth + _LEVELS.get(kind, 0)))
 
     def render(self, document: Any) -> str:
         """The text for a document; results of one path stand side by side with a space between them."""
-        return "".join(self._run(self._nodes, document))
+        return "".join(self._run(self._nodes, document, _work()))
 
     def results(self, document: Any) -> list[list[Any]]:
         """What each path of the template finds."""
-        return [self._find(node[1], document) for node in self._nodes if node[0] == "path"]
+        work = _work()
+        found = [self._find(content, document, work) for kind, content in self._nodes if kind == "path"]
+        for values in found:
+            for value in values:
+                _counted(_text(value), work)  # the caller may print it
+        return found
 
-    def _run(self, nodes: Sequence[tuple[str, Any]], document: Any) -> Iterator[str]:
+    def _run(self, nodes: Sequence[tuple[str, Any]], document: Any, work: WorkLimit) -> Iterator[str]:
+        work.spend(4 + len(nodes))
         at = 0
         while at < len(nodes):
             kind, content = nodes[at]
             if kind == "text":
-                yield content
+                yield _counted(content, work)
             elif kind == "path":
-                yield " ".join(_text(value) for value in self._find(content, document))
+                yield " ".join(_counted(_text(value), work) for value in self._find(content, document, work))
             elif kind == "range":
                 end = _end_of(nodes, at)
-                for value in self._find(content, document):
-                    yield from self._run(nodes[at + 1:end], value)
+                work.spend((end or len(nodes)) - at)
+                for value in self._find(content, document, work):
+                    yield from self._run(nodes[at + 1:end], value, work)
                 at = end or at  # without {end}, client-go reads the rest once more, outside of the range
             at += 1
 
-    def _find(self, steps: Sequence[Step], document: Any) -> list[Any]:
-        values = [document]
+    def _find(self, steps: Sequence[Step], document: Any, work: WorkLimit) -> list[Any]:
         try:
-            for step in steps:
-                values = step(values)
+            return _follow(steps, [document], work)
         except _Missing as error:
             if self._missing_ok:
                 return []
             raise PathError(str(error)) from None
-        if not self._missing_ok and not values and isinstance(document, dict):
-            return []
-        return values
+
+
+def _work() -> WorkLimit:
+    return WorkLimit(MAX_STEPS, PathError("this template is too much work for the simulation; select fewer values"))
+
+
+def _counted(text: str, work: WorkLimit) -> str:
+    work.spend(1 + len(text) // 32)
+    return text
+
+
+def _checked(depth: int) -> int:
+    if depth > MAX_NESTING:
+        raise PathError(f"more than {MAX_NESTING} levels of ranges or filters are not simulated")
+    return depth
+
+
+def _follow(steps: Sequence[Step], values: list[Any], work: WorkLimit) -> list[Any]:
+    for step in steps:
+        values = step(values, work)
+        work.spend(1 + len(values))
+    return values
 
 
 class _Missing(Exception):
@@ -90,7 +121,7 @@ class _Missing(Exception):
 def _end_of(nodes: Sequence[tuple[str, Any]], begin: int) -> int | None:
     depth = 0
     for at in range(begin, len(nodes)):
-        depth += {"range": 1, "end": -1}.get(nodes[at][0], 0)
+        depth += _LEVELS.get(nodes[at][0], 0)
         if depth == 0:
             return at
     return None
@@ -141,12 +172,10 @@ def _close(text: str, at: int) -> int:
 
 
 def _action(text: str) -> Iterator[tuple[str, Any]]:
-    quoted = _TOKEN.match(text)
-    if quoted is not None:
+    while (quoted := _TOKEN.match(text)) is not None:
         yield "text", _unescaped(quoted.group(1) if quoted.group(1) is not None else quoted.group(2))
-        if quoted.end() < len(text):
-            yield from _action(text[quoted.end():].strip())
-    elif text == "end":
+        text = text[quoted.end():].lstrip()
+    if text == "end":
         yield "end", None
     elif text == "range" or text.startswith("range "):
         yield "range", _path(text[5:].strip())
@@ -158,7 +187,7 @@ def _unescaped(text: str) -> str:
     return re.sub(r"\\(.)", lambda match: _ESCAPES.get(match.group(1), match.group(1)), text)
 
 
-def _path(text: str) -> list[Step]:
+def _path(text: str, depth: int = 0) -> list[Step]:
     steps: list[Step] = []
     at = 0
     while at < len(text):
@@ -184,7 +213,7 @@ def _path(text: str) -> list[Step]:
             at += 1
         elif letter == "[":
             end = _bracket(text, at)
-            steps.append(_subscript(text[at + 1:end].strip()))
+            steps.append(_subscript(text[at + 1:end].strip(), depth))
             at = end + 1
         elif letter.isspace():
             at += 1
@@ -225,12 +254,12 @@ def _bracket(text: str, at: int) -> int:
     raise PathError("unterminated array")
 
 
-def _subscript(text: str) -> Step:
+def _subscript(text: str, depth: int) -> Step:
     if text == "*":
         return _wildcard
     if text.startswith("?(") and text.endswith(")"):
-        return _filter(text[2:-1].strip())
-    parts = [part.strip() for part in re.split(r",(?=(?:[^']*'[^']*')*[^']*$)", text)]
+        return _filter(text[2:-1].strip(), _checked(depth + 1))
+    parts = [part.strip() for part in re.findall(r"((?:'[^']*'|[^,])*+),", f"{text},")]
     steps = [_one_subscript(part) for part in parts]
     return steps[0] if len(steps) == 1 else _union(steps)
 
@@ -238,11 +267,12 @@ def _subscript(text: str) -> Step:
 def _union(steps: Sequence[Step]) -> Step:
     """All that the first step finds, then all of the second. It is enough that one of them finds its field."""
 
-    def step(values: list[Any]) -> list[Any]:
+    def step(values: list[Any], work: WorkLimit) -> list[Any]:
         found, missing = list[Any](), list[_Missing]()
         for each in steps:
+            work.spend(len(values))
             try:
-                found += each(values)
+                found += _follow([each], values, work)
             except _Missing as error:
                 missing.append(error)
         if len(missing) == len(steps):
@@ -255,27 +285,32 @@ def _union(steps: Sequence[Step]) -> Step:
 def _fields(text: str) -> Step:
     """``['metadata.name']`` is the same as ``.metadata.name``: a dot in a name needs a backslash here, too."""
     steps = [_field(_unescaped(name)) for name in re.split(r"(?<!\\)\.", text)]
-    return lambda values: reduce(lambda found, step: step(found), steps, values)
+    return lambda values, work: _follow(steps, values, work)
 
 
 def _one_subscript(text: str) -> Step:
     quoted = _TOKEN.fullmatch(text)
     if quoted is not None:
         return _fields(quoted.group(1) if quoted.group(1) is not None else quoted.group(2))
-    match = re.fullmatch(r"(-?\d*)(:(-?\d*))?(:(-?\d*))?", text)
-    if match is None or text == "-":
+    match = re.fullmatch(r"(-?[0-9]*)(?::(-?[0-9]*))?(?::(-?[0-9]*))?", text)
+    if match is None:
         raise PathError(f"invalid array index {text}")
-    if match.group(2) is None:
-        return _index(int(match.group(1) or 0))
-    first, last, step = (int(part) if part else None for part in (match.group(1), match.group(3), match.group(5)))
-    return lambda values: [found for value in values if isinstance(value, list) for found in value[first:last:step]]
+    first, last, stride = (_number(part) if part else None for part in match.groups())
+    return _index(first or 0) if match[2] is None else _slice(slice(first, last, stride))
+
+
+def _number(text: str) -> int:
+    try:
+        return parse_int(text)
+    except ValueError:
+        raise PathError(f"array index {text} is not a number") from None
 
 
 # -- steps
 
 
 def _field(name: str) -> Step:
-    def step(values: list[Any]) -> list[Any]:
+    def step(values: list[Any], work: WorkLimit) -> list[Any]:
         found = []
         for value in values:
             if isinstance(value, dict) and name in value:
@@ -288,7 +323,7 @@ def _field(name: str) -> Step:
 
 
 def _index(at: int) -> Step:
-    def step(values: list[Any]) -> list[Any]:
+    def step(values: list[Any], work: WorkLimit) -> list[Any]:
         found = []
         for value in values:
             if isinstance(value, list):
@@ -300,22 +335,38 @@ def _index(at: int) -> Step:
     return step
 
 
-def _wildcard(values: list[Any]) -> list[Any]:
-    found: list[Any] = []
+def _slice(part: slice) -> Step:
+    def step(values: list[Any], work: WorkLimit) -> list[Any]:
+        if values and part.step is not None and part.step <= 0:
+            raise PathError("step must be > 0")
+        return [item for items in _lists(values, work) for item in items[part]]
+
+    return step
+
+
+def _lists(values: list[Any], work: WorkLimit) -> Iterator[list[Any]]:
     for value in values:
         if isinstance(value, list):
-            found += value
-        elif isinstance(value, dict):
-            found += [value[key] for key in sorted(value)]
+            work.spend(len(value))
+            yield value
+
+
+def _wildcard(values: list[Any], work: WorkLimit) -> list[Any]:
+    found: list[Any] = []
+    for value in values:
+        if isinstance(value, dict | list):
+            work.spend(len(value))
+            found += value if isinstance(value, list) else [value[key] for key in sorted(value)]
     return found
 
 
-def _recursive(values: list[Any]) -> list[Any]:
-    found: list[Any] = []
-    for value in values:
-        found.append(value)
-        found += _recursive(_wildcard([value]))
-    return [value for value in found if isinstance(value, dict | list)]
+def _recursive(values: list[Any], work: WorkLimit) -> list[Any]:
+    found, waiting = list[Any](), values[::-1]
+    while waiting:
+        if isinstance(value := waiting.pop(), dict | list):
+            found.append(value)
+            waiting += reversed(_wildcard([value], work))
+    return found
 
 
 _OPERATORS: dict[str, Callable[[Any, Any], bool]] = {
@@ -324,17 +375,17 @@ _OPERATORS: dict[str, Callable[[Any, Any], bool]] = {
 }
 
 
-def _filter(text: str) -> Step:
-    match = re.match(r"(.+?)\s*(==|!=|<=|>=|<|>)\s*(.+)$", text)
-    left = _operand(match.group(1) if match else text)
-    right = _operand(match.group(3)) if match else None
+def _filter(text: str, depth: int) -> Step:
+    match = re.match(r"(.+?)(==|!=|<=|>=|<|>)(.+)", text, re.DOTALL)
+    left = _operand(match.group(1).strip() if match else text, depth)
+    right = _operand(match.group(3).strip(), depth) if match else None
     compare = _OPERATORS[match.group(2)] if match else None
 
-    def keeps(value: Any) -> bool:
-        here = left(value)
+    def keeps(value: Any, work: WorkLimit) -> bool:
+        here = left([value], work)
         if compare is None or right is None:
             return bool(here)
-        there = right(value)
+        there = right([value], work)
         if not here or not there:
             return False
         try:
@@ -342,30 +393,25 @@ def _filter(text: str) -> Step:
         except TypeError:
             return False
 
-    return lambda values: [
-        item for value in values if isinstance(value, list) for item in value if keeps(item)
-    ]
+    return lambda values, work: [item for items in _lists(values, work) for item in items if keeps(item, work)]
 
 
-def _operand(text: str) -> Callable[[Any], list[Any]]:
+def _operand(text: str, depth: int) -> Step:
     quoted = _TOKEN.fullmatch(text)
     if quoted is not None:
         constant = _unescaped(quoted.group(1) if quoted.group(1) is not None else quoted.group(2))
-        return lambda value: [constant]
-    if re.fullmatch(r"-?\d+(\.\d+)?", text):
-        number = float(text) if "." in text else int(text)
-        return lambda value: [number]
+        return lambda values, work: [constant]
+    if re.fullmatch(r"-?[0-9]+(\.[0-9]+)?", text):
+        number = float(text) if "." in text or len(text) > 20 else int(text)
+        return lambda values, work: [number]
     if text in ("true", "false"):
-        return lambda value: [text == "true"]
-    steps = _path(text)
+        return lambda values, work: [text == "true"]
+    steps = _path(text, depth)
 
-    def find(value: Any) -> list[Any]:
-        values = [value]
+    def find(values: list[Any], work: WorkLimit) -> list[Any]:
         try:
-            for step in steps:
-                values = step(values)
-        except (_Missing, PathError):
+            return _follow(steps, values, work)
+        except (_Missing, PathError):  # if the work limit has raised it, the next step raises it again
             return []
-        return values
 
     return find

@@ -6,6 +6,7 @@ import copy
 from collections.abc import Iterable
 
 from orrery.kernel import Address, ConnectionRefused, ConnectionReset, DeadlineExceeded, RpcError, Unreachable
+from orrery.machinery.expressions.jsonpath import PathError
 from orrery.machinery.wire import StatusError
 
 
@@ -43,7 +44,7 @@ class ConnectionFailure(Exception):
         self.error = error
 
 
-WORDED = (Failure, StatusError, ErrorList, ConnectionFailure)
+WORDED = (Failure, StatusError, ErrorList, ConnectionFailure, PathError)
 """What kubectl has words for; any other exception is a bug."""
 
 
