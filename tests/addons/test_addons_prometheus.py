@@ -7,6 +7,7 @@ import pytest
 from addons_lab import small
 
 from orrery.images.addons import documents
+from orrery.images.addons.prometheus import evaluation
 from orrery.images.addons.prometheus.alerts import Alerts
 from orrery.images.addons.prometheus.config import configuration, relabelled
 from orrery.images.addons.prometheus.evaluation import evaluate
@@ -46,6 +47,53 @@ def test_queries_give_what_prometheus_gives(store: SeriesStore, query: str, valu
     found = evaluate(store, query, 300_000)
     assert (found if isinstance(found, float) else [one.value for one in found]) == (  # type: ignore[union-attr]
         pytest.approx(value) if isinstance(found, float) else [pytest.approx(value)])
+
+
+@pytest.mark.parametrize(("query", "value"), [
+    ("ceil(up / 0)", math.inf), ("round(-up / 0)", -math.inf), ("floor(up * NaN)", math.nan), ("sqrt(-up)", math.nan),
+    ("ln(up - 1)", -math.inf), ("vector(256 ^ 1e100)", math.inf), ("(-10 * up) ^ 401", -math.inf),
+    ("(-up) ^ 0.5", math.nan), ("(up - 1) ^ -1", math.inf), ("Inf % up", math.nan), ("quantile(NaN, up)", math.nan),
+    ("stddev(hits * 1e200)", math.inf), ("histogram_quantile(2, took_bucket)", math.inf),
+    ("histogram_quantile(NaN, took_bucket)", math.nan), ("absent(topk(-1, hits))", 1),
+    ('absent(histogram_quantile(1, label_join(up, "le", "", "pod")))', 1), ('count(up{pod=~"[[:alpha:]]"})', 1),
+    ('label_replace(label_join(up, "a", "' + "a" * 60 + '", "x", "x"), "b", "", "a", "(a|aa)+b")', 1),
+    ("up" + " + up" * 1100, 1101),
+], ids=lambda each: str(each)[:40])
+def test_extreme_queries_have_a_result(store: SeriesStore, query: str, value: float) -> None:
+    (found,) = evaluate(store, query, 300_000)  # type: ignore[misc, union-attr]
+    assert found.value == pytest.approx(value, nan_ok=True)
+
+
+@pytest.mark.parametrize(("query", "problem"), [
+    ("(" * 400 + "1" + ")" * 400, "more than 40 levels"), ("-" * 3000 + "1", "more than 40 levels"),
+    ("topk(-Inf, hits)", "overflows int64"), ("rate(hits[" + "9" * 5000 + "m])", "not a valid duration"),
+    ("rate(hits[300y])", "duration out of range"), ("٣", "unexpected"), ("#" * 60 + "\n@", "unexpected"),
+    ("hits[1m] + 1", "expected type instant vector"), ('up{pod=~"a{9999999999}("}', "error parsing regexp"),
+    ("label_join(" * 30 + "up" + ', "pod", "", "pod", "pod")' * 30, "more than 65536 characters"),
+    ("label_replace(" * 30 + "up" + ', "pod", "$0$0", "pod", ".*")' * 30, "more than 65536 characters"),
+], ids=lambda each: each[:30])
+def test_extreme_queries_are_refused(store: SeriesStore, query: str, problem: str) -> None:
+    with pytest.raises(QueryError, match=problem):
+        evaluate(store, query, 300_000)
+
+
+def test_the_work_of_a_query_is_limited(store: SeriesStore, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(evaluation, "MAX_STEPS", 100)
+    with pytest.raises(QueryError, match="too many samples"):
+        evaluate(store, "hits" + " + hits" * 20, 300_000)
+
+
+def test_a_rule_whose_result_is_a_string_has_a_problem(store: SeriesStore) -> None:
+    rules = """groups: [{name: g, rules: [{record: a, expr: '"text"'}]}]"""
+    (group,), alerts = configuration("rule_files: [r.yml]", {"/etc/r.yml": rules}, "/etc").groups, Alerts(store)
+    alerts.evaluate(group, 300_000)
+    assert [*alerts.problems.values()] == ["rule result is not a vector or scalar"]
+
+
+def test_relabeling_fills_in_groups_as_go_does() -> None:
+    rule = r"{source_labels: [a], regex: '(?P<first>.)(.)', target_label: b, replacement: '$2${first}$3\d'}"
+    (job,) = configuration(f"scrape_configs: [{{job_name: a, relabel_configs: [{rule}]}}]", {}, "/etc").jobs
+    assert relabelled({"a": "xy"}, job.relabels) == {"a": "xy", "b": r"yx\d"}
 
 
 def test_labels_can_be_replaced_and_joined(store: SeriesStore) -> None:

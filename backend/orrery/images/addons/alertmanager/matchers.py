@@ -6,6 +6,8 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
+from orrery.images.addons.prometheus.patterns import LabelPattern
+
 _MATCHER = re.compile(r"""\s*([A-Za-z_:][\w:]*)\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|([^",{}]*?))\s*""")
 
 Labels = Mapping[str, str]
@@ -20,7 +22,7 @@ class Matcher(NamedTuple):
 
     def matches(self, labels: Labels) -> bool:
         value = labels.get(self.label, "")
-        same = re.fullmatch(self.value, value) is not None if "~" in self.sign else value == self.value
+        same = LabelPattern(self.value).matches(value) if "~" in self.sign else value == self.value
         return same == (self.sign in ("=", "=~"))
 
     def __str__(self) -> str:
@@ -39,10 +41,7 @@ def matcher(text: str) -> Matcher:
 def checked(one: Matcher) -> Matcher:
     """The matcher, if its regular expression is valid. Raises ValueError."""
     if "~" in one.sign:
-        try:
-            re.compile(one.value)
-        except re.error as error:
-            raise ValueError(f"error parsing regexp: {error}") from None
+        LabelPattern(one.value)
     return one
 
 

@@ -7,6 +7,7 @@ scraping    asks one target
 series      the values of the last minutes
 promql      reads a query
 evaluation  computes its result; functions: some of its functions
+patterns    regular expressions for labels
 alerts      the state of alerts
 notifier    sends them to Alertmanager
 pages       web pages that show the same

@@ -69,6 +69,8 @@ class Alerts:
         for rule in group.rules:
             try:
                 found = evaluate(self._store, rule.expression, time_ms)
+                if isinstance(found, str):
+                    raise QueryError("rule result is not a vector or scalar")
             except QueryError as error:
                 self.problems[id(rule)] = str(error)
                 continue

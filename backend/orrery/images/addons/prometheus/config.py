@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from hashlib import md5
 from typing import Any, NamedTuple
 
+from orrery.images.addons.prometheus.patterns import MAX_LABEL, LabelPattern, LabelTooLong
 from orrery.images.addons.prometheus.promql import QueryError, duration_ms, read
 from orrery.images.addons.settings import SettingsError, check_fields, read_settings
 from orrery.kernel import MILLISECOND
@@ -47,7 +48,7 @@ class Relabel(NamedTuple):
     action: str
     sources: tuple[str, ...]
     separator: str
-    regex: re.Pattern[str]
+    regex: LabelPattern
     target: str
     replacement: str
     modulus: int = 0
@@ -133,7 +134,7 @@ def configuration(text: str, files: Mapping[str, str], folder: str) -> Prometheu
         rule_files = [*map(str, document.get("rule_files") or ())]
         managers = (document.get("alerting") or {}).get("alertmanagers") or ()
         alertmanagers = tuple(_alertmanager(each, number) for number, each in enumerate(managers))
-    except (AttributeError, KeyError, TypeError, ValueError, re.error) as error:
+    except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise SettingsError(str(error)) from None
     patterns = [one if one.startswith("/") else f"{folder}/{one}" for one in rule_files]
     chosen = [path for path in sorted(files) if any(_glob(pattern).fullmatch(path) for pattern in patterns)]
@@ -200,22 +201,22 @@ def _relabel(document: dict[str, Any]) -> Relabel:
     modulus = int(document.get("modulus") or 0)
     if action == "hashmod" and modulus <= 0:
         raise SettingsError("relabel configuration for hashmod requires non-zero modulus")
-    replacement = re.sub(r"\$(?:\{(\w+)\}|(\w+))", r"\\g<\1\2>", str(document.get("replacement", "$1")))
     return Relabel(
         action, tuple(document.get("source_labels") or ()), str(document.get("separator", ";")),
-        re.compile(str(document.get("regex", "(.*)")), re.DOTALL), str(document.get("target_label", "")), replacement,
-        modulus,
+        LabelPattern(str(document.get("regex", "(.*)"))), str(document.get("target_label", "")),
+        str(document.get("replacement", "$1")), modulus,
     )
 
 
 def relabelled(labels: Mapping[str, str], relabels: Iterable[Relabel]) -> dict[str, str] | None:
-    """The labels after all changes; None: the target is left out."""
+    """The labels after all changes; None: the target is left out. Raises one of PATTERN_ERRORS."""
     found = dict(labels)
     for each in relabels:
         value = each.separator.join(found.get(source, "") for source in each.sources)
-        match = each.regex.fullmatch(value)
+        if len(value) > MAX_LABEL:
+            raise LabelTooLong
         if each.action in ("keep", "drop"):
-            if (match is None) == (each.action == "keep"):
+            if each.regex.matches(value) != (each.action == "keep"):
                 return None
         elif each.action in ("keepequal", "dropequal"):
             if (value == found.get(each.target, "")) == (each.action == "dropequal"):
@@ -224,15 +225,15 @@ def relabelled(labels: Mapping[str, str], relabels: Iterable[Relabel]) -> dict[s
             digest = md5(value.encode(), usedforsecurity=False).digest()
             found[each.target] = str(int.from_bytes(digest[8:]) % each.modulus)
         elif each.action == "labelmap":
-            matches = [(each.regex.fullmatch(label), text) for label, text in found.items()]
-            found.update({one.expand(each.replacement): text for one, text in matches if one is not None})
+            names = [(each.regex.expanded(label, each.replacement), text) for label, text in found.items()]
+            found.update({name: text for name, text in names if name})
         elif each.action in ("labeldrop", "labelkeep"):
             kept = each.action == "labelkeep"
-            found = {label: text for label, text in found.items() if (each.regex.fullmatch(label) is not None) == kept}
+            found = {label: text for label, text in found.items() if each.regex.matches(label) == kept}
         elif each.action in _CASES:
             found[each.target] = _CASES[each.action](value)
-        elif match is not None:
-            found[match.expand(each.target)] = match.expand(each.replacement)
+        elif target := each.regex.expanded(value, each.target):
+            found[target] = each.regex.expanded(value, each.replacement) or ""
     return {label: text for label, text in found.items() if text}
 
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import math
 import operator
-import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from functools import lru_cache
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from functools import cache, lru_cache
 from typing import NamedTuple
 
 from orrery.images.addons.prometheus.functions import joined, line_through, replaced
+from orrery.images.addons.prometheus.patterns import PATTERN_ERRORS, LabelPattern
 from orrery.images.addons.prometheus.promql import (
     SETS,
     Aggregation,
@@ -24,9 +24,12 @@ from orrery.images.addons.prometheus.promql import (
     read,
 )
 from orrery.images.addons.prometheus.series import Labels, SeriesStore, labels_key
+from orrery.machinery.expressions import numbers
+from orrery.machinery.expressions.limits import WorkLimit
 from orrery.machinery.portable import float_sum
 
 NAME = "__name__"
+MAX_STEPS = 500_000  # of a query: each series counts once for each matcher, function and operator that it passes
 Points = Sequence[tuple[int, float]]
 
 
@@ -50,7 +53,10 @@ Value = float | str | Vector | list[Window]
 
 def evaluate(store: SeriesStore, query: str, time_ms: int) -> float | str | Vector:
     """Evaluates a PromQL instant query at ``time_ms``. Raises QueryError."""
-    found = _Evaluation(store, time_ms).value(_read(query))
+    try:
+        found = _Evaluation(store, time_ms).value(_read(query))
+    except PATTERN_ERRORS as error:
+        raise QueryError(str(error)) from None
     if isinstance(found, list) and found and isinstance(found[0], Window):
         raise QueryError("invalid expression type \"range vector\" for an instant query")
     return found  # type: ignore[return-value]
@@ -63,8 +69,26 @@ class _Evaluation:
     def __init__(self, store: SeriesStore, time_ms: int) -> None:
         self._store = store
         self._time_ms = time_ms
+        self._work = WorkLimit(MAX_STEPS, QueryError(
+            "query processing would load too many samples into memory in query execution"
+        ))
 
     def value(self, node: Node) -> Value:
+        """Takes a chain of operators in a loop, because it may be longer than Python's stack is deep."""
+        chain = list[Binary]()
+        while isinstance(node, Binary):
+            chain.append(node)
+            node = node.left
+        found = self._counted(self._operand(node))
+        for each in reversed(chain):
+            found = self._counted(_binary(each, found, self.value(each.right)))
+        return found
+
+    def _counted(self, found: Value) -> Value:
+        self._work.spend(1 + len(found) if isinstance(found, list) else 1)
+        return found
+
+    def _operand(self, node: Number | StringLiteral | Selector | FunctionCall | Aggregation) -> Value:
         match node:
             case Number() | StringLiteral():
                 return node.value
@@ -74,14 +98,9 @@ class _Evaluation:
                 return self._call(node)
             case Aggregation():
                 return self._aggregated(node)
-            case Binary():
-                return self._binary(node)
 
     def _vector(self, node: Node, where: str) -> Vector:
-        found = self.value(node)
-        if not isinstance(found, list) or isinstance(node, Selector) and node.range_ms:
-            raise QueryError(f"parse error: expected type instant vector in {where}")
-        return found  # type: ignore[return-value]
+        return _as_vector(node, self.value(node), where)
 
     def _number(self, node: Node, where: str) -> float:
         found = self.value(node)
@@ -91,8 +110,12 @@ class _Evaluation:
 
     def _selected(self, node: Selector) -> Vector | list[Window]:
         now_ms = self._time_ms - node.offset_ms
-        named = self._store.named(node.name)
-        series = [each for each in named if all(_fits(each.labels, one) for one in node.matchers)]
+        series = [*self._store.named(node.name)]
+        self._work.spend(len(series))
+        for matcher in node.matchers:
+            self._work.spend(len(series))
+            fits = cache(_test_of(matcher))
+            series = [each for each in series if fits(each.labels.get(matcher.label, ""))]
         if node.range_ms:
             begin_ms = now_ms - node.range_ms
             windows = [Window(each.labels, each.between(begin_ms, now_ms), begin_ms, now_ms) for each in series]
@@ -122,15 +145,7 @@ class _Evaluation:
             case "histogram_quantile":
                 return _quantiles(self._number(arguments[0], where), self._vector(last, where))
             case "label_replace" | "label_join" if len(arguments) >= 3:
-                texts = [self._text(each, where) for each in arguments[1:]]
-                if name == "label_replace" and len(texts) != 4:
-                    raise QueryError(f"parse error: expected 5 argument(s) in {where}, got {len(arguments)}")
-                first, second, *rest = texts
-                return [
-                    Sample(replaced(each.labels, first, second, *rest) if name == "label_replace" else
-                           joined(each.labels, first, second, rest), each.value)
-                    for each in self._vector(arguments[0], where)
-                ]
+                return self._relabelled(node, where)
             case "clamp_min" | "clamp_max" if len(arguments) == 2:
                 limit, choose = self._number(last, where), max if name == "clamp_min" else min
                 return [Sample(_unnamed(each.labels), choose(limit, each.value))
@@ -148,6 +163,17 @@ class _Evaluation:
             raise QueryError(f"parse error: expected type range vector in {where}, got instant vector")
         results = ((each.labels, _OVER_TIME[name](each)) for each in windows if isinstance(each, Window))
         return [Sample(_unnamed(labels), value) for labels, value in results if value is not None]
+
+    def _relabelled(self, node: FunctionCall, where: str) -> Vector:
+        target, text, *rest = (self._text(each, where) for each in node.arguments[1:])
+        if node.function == "label_replace" and len(rest) != 2:
+            raise QueryError(f"parse error: expected 5 argument(s) in {where}, got {len(node.arguments)}")
+        pattern, found = LabelPattern(rest[1]) if node.function == "label_replace" else None, Vector()
+        for labels, value in self._vector(node.arguments[0], where):
+            new = replaced(labels, target, text, rest[0], pattern) if pattern else joined(labels, target, text, rest)
+            self._work.spend(len(rest) + (len(text) + len(new.get(target, ""))) // 16)
+            found.append(Sample(new, value))
+        return found
 
     def _lines(self, node: Node, where: str, ahead_s: float | None) -> Vector:
         """The slopes of series, or with ``ahead_s`` their values in the future."""
@@ -171,32 +197,40 @@ class _Evaluation:
             groups.setdefault(labels_key(labels), []).append(sample)
         parameter = self._number(node.parameter, node.operation) if node.parameter is not None else 0
         if node.operation in ("topk", "bottomk"):
+            if not -numbers.LARGEST <= parameter <= numbers.LARGEST:
+                raise QueryError(f"Scalar value {parameter} overflows int64")
             first = node.operation == "topk"
             return [each for group in groups.values()
-                    for each in sorted(group, key=lambda one: one.value, reverse=first)[:int(parameter)]]
+                    for each in sorted(group, key=lambda one: one.value, reverse=first)[:max(0, int(parameter))]]
         combine = _AGGREGATIONS[node.operation]
         return [Sample(dict(key), combine([each.value for each in group], parameter)) for key, group in groups.items()]
 
-    # -- operators
 
-    def _binary(self, node: Binary) -> Value:
-        left, right = self.value(node.left), self.value(node.right)
-        if node.sign in SETS:
-            return _set(node, self._vector(node.left, node.sign), self._vector(node.right, node.sign))
-        combine = _OPERATORS[node.sign]
-        if isinstance(left, float | int) and isinstance(right, float | int):
-            return float(combine(left, right))
-        if isinstance(left, str) or isinstance(right, str):
-            raise QueryError("parse error: binary expression must contain only scalar and instant vector types")
-        if isinstance(left, list) and isinstance(right, list):
-            return _matched(node, self._vector(node.left, node.sign), self._vector(node.right, node.sign))
-        swapped = not isinstance(left, list)
-        vector, number = (right, left) if swapped else (left, right)
-        assert isinstance(vector, list) and isinstance(number, float | int)
-        pairs = ((each, (number, each.value) if swapped else (each.value, number))
-                 for each in vector if isinstance(each, Sample))
-        results = (_result(node, each.labels, combine(*pair), each.value) for each, pair in pairs)
-        return [each for each in results if each is not None]
+# -- operators
+
+
+def _as_vector(node: Node, found: Value, where: str) -> Vector:
+    if not isinstance(found, list) or isinstance(node, Selector) and node.range_ms:
+        raise QueryError(f"parse error: expected type instant vector in {where}")
+    return found  # type: ignore[return-value]
+
+
+def _binary(node: Binary, left: Value, right: Value) -> Value:
+    if isinstance(left, str) or isinstance(right, str):
+        raise QueryError("parse error: binary expression must contain only scalar and instant vector types")
+    if node.sign in SETS or (isinstance(left, list) and isinstance(right, list)):
+        vectors = _as_vector(node.left, left, node.sign), _as_vector(node.right, right, node.sign)
+        return _set(node, *vectors) if node.sign in SETS else _matched(node, *vectors)
+    combine = _OPERATORS[node.sign]
+    if not isinstance(left, list) and not isinstance(right, list):
+        return float(combine(left, right))
+    swapped = not isinstance(left, list)
+    vector = _as_vector(node.right, right, node.sign) if swapped else _as_vector(node.left, left, node.sign)
+    number = left if swapped else right
+    assert isinstance(number, float | int)
+    pairs = ((each, (number, each.value) if swapped else (each.value, number)) for each in vector)
+    results = (_result(node, each.labels, combine(*pair), each.value) for each, pair in pairs)
+    return [each for each in results if each is not None]
 
 
 def _result(node: Binary, labels: Labels, found: float | bool, value: float) -> Sample | None:
@@ -227,7 +261,7 @@ def _matched(node: Binary, left: Vector, right: Vector) -> Vector:
                              "(group_left/group_right)")
         seen.add(key)
         first, second = (partner, sample) if node.many == "right" else (sample, partner)
-        taken = {label: partner.labels[label] for label in node.taken if label in partner.labels}
+        taken = _reduced(partner.labels, node.taken, keep=True)
         kept = sample.labels if node.many or node.sign in _COMPARISONS else dict(key)
         result = _result(node, {**kept, **taken}, _OPERATORS[node.sign](first.value, second.value), first.value)
         if result is not None:
@@ -236,13 +270,13 @@ def _matched(node: Binary, left: Vector, right: Vector) -> Vector:
 
 
 def _set(node: Binary, left: Vector, right: Vector) -> Vector:
-    def keys(samples: Vector) -> list[object]:
-        return [labels_key(_reduced(sample.labels, node.labels, keep=node.on)) for sample in samples]
+    def key(sample: Sample) -> object:
+        return labels_key(_reduced(sample.labels, node.labels, keep=node.on))
 
-    ours, others = keys(left), keys(right)
+    known = {*map(key, left if node.sign == "or" else right)}
     if node.sign == "or":
-        return left + [sample for sample, key in zip(right, others, strict=True) if key not in ours]
-    return [sample for sample, key in zip(left, ours, strict=True) if (key in others) == (node.sign == "and")]
+        return left + [sample for sample in right if key(sample) not in known]
+    return [sample for sample in left if (key(sample) in known) == (node.sign == "and")]
 
 
 # -- labels
@@ -252,21 +286,18 @@ def _unnamed(labels: Labels) -> Labels:
     return {label: value for label, value in labels.items() if label != NAME}
 
 
-def _reduced(labels: Labels, chosen: Iterable[str], *, keep: bool) -> Labels:
+def _reduced(labels: Labels, chosen: Collection[str], *, keep: bool) -> Labels:
     """Only the chosen labels, or all others but the name."""
     if keep:
-        return {label: labels[label] for label in chosen if label in labels}
+        return {label: value for label, value in labels.items() if label in chosen}
     return {label: value for label, value in labels.items() if label != NAME and label not in chosen}
 
 
-def _fits(labels: Labels, matcher: SeriesMatcher) -> bool:
-    value = labels.get(matcher.label, "")
+def _test_of(matcher: SeriesMatcher) -> Callable[[str], bool]:
     if "~" in matcher.sign:
-        try:
-            return (re.fullmatch(matcher.value, value) is not None) == (matcher.sign == "=~")
-        except re.error as error:
-            raise QueryError(f"parse error: error parsing regexp: {error}") from None
-    return (value == matcher.value) == (matcher.sign == "=")
+        pattern = LabelPattern(matcher.value)
+        return lambda value: pattern.matches(value) == (matcher.sign == "=~")
+    return lambda value: (value == matcher.value) == (matcher.sign == "=")
 
 
 def _equal_labels(node: Node) -> Labels:
@@ -295,7 +326,7 @@ def _increase(window: Window, *, counter: bool = True) -> float | None:
     if counter and change > 0 and first >= 0:
         before = min(before, measured_ms * first / change)
     after = after_ms if after_ms < between_ms * 1.1 else between_ms / 2
-    return change * (measured_ms + before + after) / measured_ms
+    return numbers.divided(change * (measured_ms + before + after), measured_ms)
 
 
 def _rate(window: Window) -> float | None:
@@ -307,7 +338,7 @@ def _instant_rate(window: Window) -> float | None:
     if len(window.points) < 2:
         return None
     (first_ms, first), (last_ms, last) = window.points[-2:]
-    return (last - first if last >= first else last) / (last_ms - first_ms) * 1000
+    return numbers.divided(last - first if last >= first else last, last_ms - first_ms) * 1000
 
 
 def _changes(window: Window) -> float:
@@ -320,8 +351,8 @@ def _over(combine: Callable[[list[float]], float]) -> Callable[[Window], float |
 
 
 def _quantile(values: list[float], share: float) -> float:
-    if share < 0 or share > 1:
-        return math.copysign(math.inf, share)
+    if not 0 <= share <= 1:
+        return share * math.inf
     values, rank = sorted(values), share * (len(values) - 1)
     low = math.floor(rank)
     return values[low] + (values[min(low + 1, len(values) - 1)] - values[low]) * (rank - low)
@@ -331,42 +362,40 @@ def _quantiles(share: float, buckets: Vector) -> Vector:
     """Quantiles of histograms, from their buckets."""
     histograms: dict[tuple[tuple[str, str], ...], list[tuple[float, float]]] = {}
     for sample in buckets:
-        if "le" in sample.labels:
-            bound = float(sample.labels["le"].replace("+Inf", "inf"))
-            key = labels_key(_reduced(sample.labels, ["le"], keep=False))
-            histograms.setdefault(key, []).append((bound, sample.value))
+        try:
+            bound = float(sample.labels.get("le", ""))
+        except ValueError:
+            continue  # Prometheus leaves out a series that is not a bucket
+        key = labels_key(_reduced(sample.labels, ["le"], keep=False))
+        histograms.setdefault(key, []).append((bound, sample.value))
     return [Sample(dict(key), _in_buckets(share, sorted(found))) for key, found in histograms.items()]
 
 
 def _in_buckets(share: float, buckets: list[tuple[float, float]]) -> float:
+    if not 0 <= share <= 1:
+        return share * math.inf
     total = buckets[-1][1]
     if buckets[-1][0] != math.inf or len(buckets) < 2 or not total:
         return math.nan
     rank = share * total
-    place = next(place for place, (_, count) in enumerate(buckets) if count >= rank)
+    place = next((place for place, (_, count) in enumerate(buckets) if count >= rank), len(buckets) - 1)
     if place == len(buckets) - 1:
         return buckets[-2][0]
     (low, below), (high, until) = buckets[place - 1] if place else (0.0, 0.0), buckets[place]
     return low + (high - low) * ((rank - below) / (until - below) if until > below else 0)
 
 
-def _divided(left: float, right: float) -> float:
-    if right:
-        return left / right
-    return math.nan if not left or math.isnan(left) else math.copysign(math.inf, left)
-
-
 def _deviation(values: list[float], _: float) -> float:
     mean = float_sum(values) / len(values)
-    return math.sqrt(float_sum((value - mean) ** 2 for value in values) / len(values))
+    return math.sqrt(float_sum(numbers.power(value - mean, 2) for value in values) / len(values))
 
 
 _COMPARISONS: Mapping[str, Callable[[float, float], bool]] = {
     "==": operator.eq, "!=": operator.ne, "<": operator.lt, ">": operator.gt, "<=": operator.le, ">=": operator.ge,
 }
 _OPERATORS: Mapping[str, Callable[[float, float], float]] = {
-    "+": operator.add, "-": operator.sub, "*": operator.mul, "/": _divided, "^": operator.pow,
-    "%": lambda left, right: math.fmod(left, right) if right else math.nan, **_COMPARISONS,
+    "+": operator.add, "-": operator.sub, "*": operator.mul, "/": numbers.divided, "^": numbers.power,
+    "%": numbers.remainder, **_COMPARISONS,
 }
 _AGGREGATIONS: Mapping[str, Callable[[list[float], float], float]] = {
     "sum": lambda values, _: float_sum(values),
@@ -375,8 +404,8 @@ _AGGREGATIONS: Mapping[str, Callable[[list[float], float], float]] = {
     "group": lambda values, _: 1.0, "quantile": _quantile, "stddev": _deviation,
 }
 _FUNCTIONS: Mapping[str, Callable[[float], float]] = {
-    "abs": abs, "ceil": math.ceil, "floor": math.floor, "round": lambda value: math.floor(value + 0.5),
-    "sqrt": math.sqrt, "ln": math.log,
+    "abs": abs, "ceil": numbers.ceil, "floor": numbers.floor, "round": lambda value: numbers.floor(value + 0.5),
+    "sqrt": numbers.sqrt, "ln": numbers.log,
 }
 _OVER_TIME: Mapping[str, Callable[[Window], float | None]] = {
     "rate": _rate, "irate": _instant_rate, "increase": _increase, "changes": _changes,

@@ -5,36 +5,28 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 
+from orrery.images.addons.prometheus.patterns import MAX_LABEL, LabelPattern, LabelTooLong
 from orrery.images.addons.prometheus.promql import QueryError
 from orrery.machinery.portable import float_sum
 
 Labels = Mapping[str, str]
 _LABEL = re.compile(r"[a-zA-Z_]\w*")
-_GROUP = re.compile(r"\$\$|\$(\w+)|\$\{(\w+)\}")
 
 
-def replaced(labels: Labels, target: str, text: str, source: str, expression: str) -> dict[str, str]:
+def replaced(labels: Labels, target: str, text: str, source: str, pattern: LabelPattern) -> dict[str, str]:
     """``label_replace``: if the whole value of ``source`` matches, ``target`` gets the text with ``$1`` filled in."""
     _check(target, "label_replace")
-    try:
-        found = re.fullmatch(expression, labels.get(source, ""))
-    except re.error as error:
-        raise QueryError(f"invalid regular expression in label_replace(): {expression}: {error}") from None
-    if found is None:
-        return dict(labels)
-    groups = {**{str(number): value or "" for number, value in enumerate((found[0], *found.groups()))},
-              **{name: value or "" for name, value in found.groupdict().items()}}
-
-    def filled(place: re.Match[str]) -> str:
-        return "$" if place[0] == "$$" else groups.get(place[1] or place[2], "")
-
-    return _with(labels, target, _GROUP.sub(filled, text))
+    value = pattern.expanded(labels.get(source, ""), text)
+    return dict(labels) if value is None else _with(labels, target, value)
 
 
 def joined(labels: Labels, target: str, separator: str, sources: Sequence[str]) -> dict[str, str]:
     """PromQL's ``label_join``."""
     _check(target, "label_join")
-    return _with(labels, target, separator.join(labels.get(source, "") for source in sources))
+    values = [labels.get(source, "") for source in sources]
+    if sum(map(len, values)) + len(separator) * len(values) > MAX_LABEL:
+        raise LabelTooLong
+    return _with(labels, target, separator.join(values))
 
 
 def _check(label: str, function: str) -> None:

@@ -6,11 +6,14 @@ import math
 import re
 from typing import NamedTuple
 
+from orrery.machinery.expressions.limits import MAX_NESTING
+from orrery.machinery.expressions.numbers import LARGEST
+
 _UNITS_MS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000, "w": 604_800_000, "y": 31_536_000_000}
-_TOKEN = re.compile(r"""(?:\s|\#[^\n]*)*(?:
+_TOKEN = re.compile(r"""(?:\s|\#[^\n]*)*+(?:
     (?P<duration>(?:\d+(?:ms|[smhdwy]))+(?!\w)) | (?P<number>(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?) |
     (?P<text>"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`) | (?P<word>[A-Za-z_:][\w:]*) |
-    (?P<sign>=~|!~|==|!=|<=|>=|[-+*/%^<>(){}\[\],=]) | (?P<end>$) )""", re.VERBOSE)
+    (?P<sign>=~|!~|==|!=|<=|>=|[-+*/%^<>(){}\[\],=]) | (?P<end>$) )""", re.VERBOSE | re.ASCII)
 _BINDING = ({"or"}, {"and", "unless"}, {"==", "!=", "<", ">", "<=", ">="}, {"+", "-"}, {"*", "/", "%"})
 """Operators, from the weakest."""
 AGGREGATIONS = ("sum", "min", "max", "avg", "count", "group", "topk", "bottomk", "quantile", "stddev")
@@ -57,7 +60,7 @@ class Aggregation(NamedTuple):
 
     operation: str
     inner: Node
-    labels: tuple[str, ...] = ()
+    labels: frozenset[str] = frozenset()
     without: bool = False
     parameter: Node | None = None
 
@@ -70,20 +73,23 @@ class Binary(NamedTuple):
     left: Node
     right: Node
     as_number: bool = False
-    labels: tuple[str, ...] = ()
+    labels: frozenset[str] = frozenset()
     on: bool = False
     many: str = ""
-    taken: tuple[str, ...] = ()
+    taken: frozenset[str] = frozenset()
 
 
 Node = Number | StringLiteral | Selector | FunctionCall | Aggregation | Binary
 
 
 def duration_ms(text: str) -> int:
-    """A duration such as 1h30m. Raises ValueError."""
-    if not re.fullmatch(r"(?:\d+(?:ms|[smhdwy]))+|0", text):
-        raise ValueError(f'not a valid duration string: "{text}"')
-    return sum(int(number) * _UNITS_MS[unit] for number, unit in re.findall(r"(\d+)(ms|[smhdwy])", text))
+    """A duration such as 1h30m. Raises QueryError."""
+    if not re.fullmatch(r"(?:[0-9]{1,19}(?:ms|[smhdwy]))+|0", text):
+        raise QueryError(f'not a valid duration string: "{text}"')
+    total_ms = sum(int(number) * _UNITS_MS[unit] for number, unit in re.findall(r"(\d+)(ms|[smhdwy])", text))
+    if total_ms * 10**6 > LARGEST:
+        raise QueryError("duration out of range")
+    return total_ms
 
 
 def read(query: str) -> Node:
@@ -100,7 +106,7 @@ class _Parser:
 
     def __init__(self, query: str) -> None:
         self._query = query
-        self._place = self._begin = 0
+        self._place = self._begin = self._depth = 0
         self.kind = self.word = ""
         self._next()
 
@@ -137,21 +143,28 @@ class _Parser:
         left = self.expression(strength + 1)
         while self.kind in ("sign", "word") and self.word in _BINDING[strength]:
             sign, as_number = self._next(), self._take("bool")
-            labels, on, many, taken = tuple[str, ...](), False, "", tuple[str, ...]()
+            labels, on, many, taken = frozenset[str](), False, "", frozenset[str]()
             if self.word in ("on", "ignoring"):
                 on = self._next() == "on"
                 labels = self._labels()
             if self.word in ("group_left", "group_right"):
                 many = self._next().removeprefix("group_")
-                taken = self._labels() if self.word == "(" else ()
+                taken = self._labels() if self.word == "(" else taken
             left = Binary(sign, left, self.expression(strength + 1), as_number, labels, on, many, taken)
         return left
 
     def _signed(self) -> Node:
+        """Reads an operand. Every kind of nesting passes through here."""
+        if self._depth > MAX_NESTING:
+            raise QueryError(f"a query with more than {MAX_NESTING} levels of nesting is not simulated")
+        self._depth += 1
         if self.word in ("-", "+") and self.kind == "sign":
-            return Binary("*", Number(-1 if self._next() == "-" else 1), self._signed())
-        base = self._atom()
-        return Binary("^", base, self._signed()) if self._take("^") else base
+            found: Node = Binary("*", Number(-1.0 if self._next() == "-" else 1.0), self._signed())
+        else:
+            base = self._atom()
+            found = Binary("^", base, self._signed()) if self._take("^") else base
+        self._depth -= 1
+        return found
 
     def _atom(self) -> Node:
         match self.kind:
@@ -199,20 +212,20 @@ class _Parser:
         parameter = arguments[0] if len(arguments) > 1 else None
         return Aggregation(operation, arguments[-1], labels, without, parameter)
 
-    def _grouping(self) -> tuple[tuple[str, ...], bool]:
+    def _grouping(self) -> tuple[frozenset[str], bool]:
         if self.word not in ("by", "without"):
-            return (), False
+            return frozenset(), False
         without = self._next() == "without"
         return self._labels(), without
 
-    def _labels(self) -> tuple[str, ...]:
+    def _labels(self) -> frozenset[str]:
         found = list[str]()
         self._need("(")
         while not self._take(")"):
             found.append(self._label())
             if self.word != ")":
                 self._need(",")
-        return tuple(found)
+        return frozenset(found)
 
     def _label(self) -> str:
         if self.kind != "word":

@@ -12,6 +12,8 @@ from typing import NamedTuple
 
 from orrery.client import ApiClient, Informer
 from orrery.images.addons.prometheus.config import Discovery, Job, relabelled
+from orrery.images.addons.prometheus.patterns import PATTERN_ERRORS
+from orrery.kernel import Fatal
 from orrery.machinery.ip_families import with_port
 from orrery.machinery.kinds.ingresses import INGRESSES
 from orrery.machinery.objects import Document, annotations_of, dig, labels_of, name_of, namespace_of, pod_is_ready
@@ -61,7 +63,10 @@ class Targets:
                  for fixed in job.fixed for address in fixed.addresses]
         found += [{**usual, **labels} for one in job.discoveries for labels in self._discovered(one)]
         chosen = (relabelled(labels, job.relabels) for labels in found)
-        return sorted({_target(labels) for labels in chosen if labels})
+        try:
+            return sorted({_target(labels) for labels in chosen if labels})
+        except PATTERN_ERRORS as error:
+            raise Fatal(f'level=ERROR msg="Error relabeling a target" job={job.name} err="{error}"') from None
 
     def _discovered(self, discovery: Discovery) -> Iterator[Labels]:
         makers = {"node": _node, "pod": _pod, "service": _service, "ingress": _ingress}

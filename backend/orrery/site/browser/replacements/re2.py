@@ -145,6 +145,8 @@ class _Parser:
         self._outer: list[tuple[str, str, list[list[_Piece]]]] = []  # of each open group: its opening, flags, branches
         self._fields: dict[tuple[str, str], int] = {}  # by a class as it was written, and the flags
         self.tests: list[_Test] = []
+        self.groups = 0
+        self.groupindex: dict[str, int] = {}
         self.has_empty_loop = self.has_non_boundary = False
 
     def parse(self) -> _Piece:
@@ -208,12 +210,14 @@ class _Parser:
             allowed = all(re.fullmatch("L.|M[cn]|N[dl]|Pc", _category(char)) for char in named[1])
             if not (allowed and named[1] and named[2]):
                 _fail("invalid named capture group", self._pattern[start : self._at])
+            self.groupindex.setdefault(named[1], self.groups + 1)
         elif changed := self._take(r"\?([imsU]*)(-[imsU]*)?(.?)"):
             if changed[3] not in (":", ")") or changed[2] == "-":
                 _fail("invalid perl operator", self._pattern[start : self._at])
             opening, self._flags = "(?:", "".join(sorted({*flags, *changed[1]} - set(changed[2] or "")))
             if changed[3] == ")":
                 return
+        self.groups += opening == "("
         self._outer.append((opening, flags, self._branches))
         self._branches = [[]]
 
@@ -329,6 +333,7 @@ class _Regexp:
             raise _Unsupported("a very long pattern, or one with surrogates,")
         self._parser = _Parser(pattern)
         self._whole = self._parser.parse()
+        self.groupindex = self._parser.groupindex
         if self._whole.size > MAX_SIZE:
             raise _Unsupported("such a large pattern")
         self._ascii = ["".join(filter(test, _ASCII)) for test in self._parser.tests]
