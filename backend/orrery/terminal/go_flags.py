@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import deque
 from collections.abc import Sequence
 
@@ -9,6 +10,7 @@ from orrery.machinery.time import parse_go_duration
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
 _TRUE, _FALSE = ("1", "t", "T", "TRUE", "true", "True"), ("0", "f", "F", "FALSE", "false", "False")
+_CSV_FIELD = re.compile(r'"((?:[^"]|"")*+)("?)|[^",\n]*')
 
 
 def parse_bool(text: str) -> bool:
@@ -16,6 +18,34 @@ def parse_bool(text: str) -> bool:
     if text not in (*_TRUE, *_FALSE):
         raise ValueError(f'strconv.ParseBool: parsing "{text}": invalid syntax')
     return text in _TRUE
+
+
+def parse_csv(text: str) -> list[str]:
+    """Reads the value of a flag that is a list: the first record of a CSV text. Raises ValueError with Go's message."""
+    text, fields = text.replace("\r\n", "\n"), list[str]()
+    start = at = len(text) - len(text.lstrip("\n"))
+    if start == len(text):
+        if text:
+            raise ValueError("EOF")
+        return []
+    while found := _CSV_FIELD.match(text, at):
+        is_quoted, after = found[1] is not None, text[found.end():found.end() + 1]
+        if is_quoted and not (found[2] and after in ",\n"):
+            raise _csv_error(text[:found.end(1)], start, 'extraneous or missing " in quoted-field')
+        if after == '"':
+            raise _csv_error(text[:found.end()], start, 'bare " in non-quoted-field')
+        fields.append(found[1].replace('""', '"') if is_quoted else found[0])
+        if after != ",":
+            break
+        at = found.end() + 1
+    return fields
+
+
+def _csv_error(before: str, start: int, problem: str) -> ValueError:
+    """`before`: the text up to the error. `start`: the number of empty lines before the record."""
+    lines = before.split("\n")
+    record = f"record on line {start + 1}; " if len(lines) > start + 1 else ""
+    return ValueError(f"{record}parse error on line {len(lines)}, column {len(lines[-1].encode()) + 1}: {problem}")
 
 
 def duration_ns(options: ParsedOptions, name: str, otherwise: str) -> int:

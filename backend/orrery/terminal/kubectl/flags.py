@@ -3,22 +3,24 @@ value``."""
 
 from __future__ import annotations
 
-import re
+import json
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Literal
 
+from orrery.machinery.expressions.numbers import parse_int
 from orrery.machinery.time import parse_go_duration
-from orrery.terminal.go_flags import GoSyntax, parse_bool
+from orrery.terminal.go_flags import GoSyntax, parse_bool, parse_csv
 from orrery.userland.options import UsageError
 
-Kind = Literal["string", "bool", "int", "duration", "strings", "array"]
-
+Kind = Literal["string", "bool", "int", "duration", "strings", "array", "pairs"]
+_LISTS = ("strings", "array", "pairs")
 
 
 @dataclass(frozen=True, slots=True)
 class Flag:
-    """One flag. The values of ``strings`` are split at commas, those of an ``array`` are not; both may be repeated.
+    """One flag. A value of ``strings`` is a line of CSV, one of an ``array`` is taken as it is, and one of ``pairs``
+    is CSV if it has several equals signs; all three may be repeated.
     ``without`` is the value of a flag that is given without one (None: it needs one). ``harmless``: real kubectl
     gives the same result here without it. ``fixed``: only its default is simulated. ``diagnostic``: another
     value only adds output, which is not simulated."""
@@ -94,10 +96,11 @@ class Flags:
         try:
             value = _value(flag, text)
         except ValueError as error:
-            raise UsageError(f'invalid argument "{text}" for "{flag.label}" flag: {error}') from None
+            quoted = json.dumps(text, ensure_ascii=False)
+            raise UsageError(f'invalid argument {quoted} for "{flag.label}" flag: {error}') from None
         if flag.fixed and value != flag.default:
             raise UsageError(f"flag --{flag.name}={text} is not simulated")
-        if flag.kind in ("strings", "array"):
+        if flag.kind in _LISTS:
             value = [*self._values.get(flag.name, ()), *value]
         self._values[flag.name] = value
 
@@ -106,13 +109,13 @@ def _value(flag: Flag, text: str) -> Any:
     if flag.kind == "bool":
         return parse_bool(text)
     if flag.kind == "int":
-        if re.fullmatch(r"[+-]?\d+", text):
-            return int(text)
-        raise ValueError(f'strconv.ParseInt: parsing "{text}": invalid syntax')
+        return parse_int(text)
     if flag.kind == "duration":
         return parse_go_duration(text)
     if flag.kind == "strings":
-        return text.split(",") if text else []
+        return parse_csv(text)
+    if flag.kind == "pairs":
+        return parse_csv(text) if text.count("=") > 1 else [text.strip('"')]
     return [text] if flag.kind == "array" else text
 
 
@@ -153,7 +156,7 @@ def described(flags: Sequence[Flag]) -> str:
 
 
 def _shown(flag: Flag) -> str:
-    if flag.kind in ("strings", "array"):
+    if flag.kind in _LISTS:
         return f"[{','.join(flag.default)}]"
     if flag.kind == "bool":
         return "true" if flag.default else "false"

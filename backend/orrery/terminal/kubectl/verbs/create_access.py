@@ -117,7 +117,7 @@ def _cluster_role(kubectl: Kubectl, name: str) -> Document:
             raise error(
                 "aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames"
             )
-        labels = dict(_label(text) for text in flags["aggregation-rule"])
+        labels = dict(_label(text) for rule in flags["aggregation-rule"] for text in rule.split(",") if text)
         return _object(CLUSTERROLES, name) | {
             "aggregationRule": {"clusterRoleSelectors": [{"matchLabels": labels}]}, "rules": None,
         }
@@ -206,7 +206,7 @@ VERBS: tuple[Verb, ...] = (
          "NAME --verb=verb --resource=resource.group [--resource-name=resourcename] [--dry-run=server|client|none]",
          runner(CLUSTERROLES, _cluster_role, "create clusterrole"),
          (*COMMON, *_RULES, Flag("non-resource-url", (), "A partial url that user should have access to.", "strings"),
-          Flag("aggregation-rule", (), "A label of the ClusterRoles to combine.", "strings")), writes=True),
+          Flag("aggregation-rule", (), "A label of the ClusterRoles to combine.", "array")), writes=True),
     Verb("create clusterrolebinding", "Create a cluster role binding for a particular cluster role",
          "NAME --clusterrole=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:name]",
          runner(CLUSTERROLEBINDINGS, _cluster_binding, "create clusterrolebinding", "clusterrolebinding"),

@@ -136,8 +136,6 @@ def pairs(kubectl: Kubectl) -> dict[str, str]:
         key, equals, value = literal.partition("=")
         if not equals or not key:
             raise error(f"invalid literal source {literal}, expected key=value")
-        if len(value) > 1 and value[0] == value[-1] and value[0] in "\"'":
-            value = value[1:-1]
         data[_unused(data, key, whose)] = value
     for source in flags["from-file"]:
         key, equals, path = source.partition("=")
@@ -266,8 +264,8 @@ def _tcp(text: str) -> Document:
 COMMON = (formats.OUTPUT, dryrun.FLAG, Flag("save-config", False, "Save the configuration in an annotation.", "bool"))
 DATA = (
     Flag("from-literal", (), "Specify a key and literal value (i.e. mykey=somevalue).", "array"),
-    Flag("from-file", (), "A file (its name becomes the key), key=file, or a directory of files.", "array"),
-    Flag("from-env-file", (), "A file to read lines of key=val pairs from.", "array"),
+    Flag("from-file", (), "A file (its name becomes the key), key=file, or a directory of files.", "strings"),
+    Flag("from-env-file", (), "A file to read lines of key=val pairs from.", "strings"),
 )
 _TCP = Flag("tcp", (), "Port pairs can be specified as '<port>:<targetPort>'.", "strings")
 
@@ -290,7 +288,7 @@ VERBS: tuple[Verb, ...] = (
     Verb("create deployment", "Create a deployment with the specified name",
          "NAME --image=image -- [COMMAND] [args...]",
          runner(DEPLOYMENTS, _deployment, "create deployment", "deployment"),
-         (*COMMON, Flag("image", (), "Image names to run.", "array"),
+         (*COMMON, Flag("image", (), "Image names to run.", "strings"),
           Flag("replicas", 1, "Number of replicas to create.", "int", "r"),
           Flag("port", -1, "The containerPort that this deployment exposes.", "int")),
          aliases=("deploy",), writes=True),
