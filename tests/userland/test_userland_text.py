@@ -5,6 +5,7 @@ from shell_lab import ShellLab
 
 from orrery.kernel import SECOND
 from orrery.userland.shell.inputs import Io, LineInput, TerminalOutput
+from orrery.userland.tools.text.jq import values
 
 TICKS = "while true; do echo '\"tick\"'; sleep 10; done"
 
@@ -45,6 +46,44 @@ def test_endless_work_takes_virtual_time_and_the_cpu(line: str) -> None:
     spent: list[int] = []
     lab = ShellLab(spend=spent.append)
     assert lab.run(f"timeout 0.05 sh -c \"{line}\" > /dev/null") == (143, "") and sum(spent) > SECOND // 100
+
+
+@pytest.mark.parametrize(("line", "printed"), [
+    (r"""jq -n '"\udfff" | has("a")'""", 'jq: error (at <stdin>): Cannot iterate over string ("\ufffd")\n'),
+    (r"""echo '"\ud83d\ude00\ud83d\\ud83d"' | jq -r .""", "😀\ufffd\\ud83d\n"),
+    ("jq -n '1e999 | floor > 1'", "true\n"),
+    ("awk 'BEGIN {print log(0), sqrt(-1), exp(1000), (-2)^9999, int(1e999)}'", "-inf nan inf -inf inf\n"),
+    ("""awk 'BEGIN {print substr("abc", 1, 1e999) $1e999}'""", "abc\n"),
+    ("""awk 'BEGIN {printf "%c%c %.*f %d", 55361, 1114177, -1, 1, 1e999}'""", "AA 1.000000 9223372036854775807"),
+    ("awk 'BEGIN {print 1 % 0}'", "awk: division by zero\n"),
+    ("""awk 'BEGIN {s = sprintf("%999999s", ""); print """ + "length(s), " * 300 + "1}'",
+     "awk: this statement is too much work for the simulation\n"),
+    ("printf %٣d 1", "sh: printf: %٣: the format is invalid or not simulated\n"),
+], ids=lambda text: text[:40])
+def test_extreme_values_give_a_result_or_a_plain_error(line: str, printed: str) -> None:
+    assert ShellLab("myapp").run(line)[1] == printed
+
+
+def test_jq_counts_the_arrays_that_an_assignment_fills(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(values, "MOST_STEPS", 100)
+    code, printed = ShellLab("myapp").run("jq -n '.[9999] = 1 | 2'")
+    assert code == 5 and "too much work" in printed
+
+
+def test_subshells_in_a_loop_let_time_pass() -> None:
+    lab, times = ShellLab(), list[int]()
+    io = Io(lambda text: times.append(lab.kernel.now_ns), len, LineInput())
+    lab.kernel.run(lab.shell().run("for a in $(seq 120); do (echo); done", io))
+    assert times[-1] - times[0] >= SECOND // 5
+
+
+@pytest.mark.parametrize("line", [
+    "for a in $(seq 1000); do f() { :; }; done",
+    """awk 'BEGIN {s = sprintf("%999999s", ""); while (++n < 99) t = s}'""",
+])
+def test_a_loop_without_commands_or_with_long_texts_takes_time(line: str) -> None:
+    lab = ShellLab()
+    assert lab.run(line) == (0, "") and lab.took_s > 0.015
 
 
 def test_grep_has_colours_only_on_a_terminal() -> None:

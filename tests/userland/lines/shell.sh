@@ -133,3 +133,4 @@ bash: timeout 0.1 sleep 5; echo $?; timeout 5 sh -c 'exit 3'; echo $?; timeout 5
 
 # The last argument
 bash: mkdir -p new/folder && cd $_ && echo "${PWD##*/}"
+bash: for c in - a b . z; do case $c in [a--]) echo 1;; [+--]) echo 2;; [z-ab]) echo 3;; [!z-a]) echo 4;; esac; done

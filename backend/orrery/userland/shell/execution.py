@@ -81,6 +81,8 @@ async def _chain(shell: Shell, chain: grammar.Chain, io: Io, *, last: bool) -> N
     for number, (operator, (commands, negated)) in enumerate((("", chain.first), *chain.rest)):
         if operator and (shell.status == 0) != (operator == "&&"):
             continue
+        if commands[1:] or not isinstance(commands[0].command, grammar.Simple):
+            await shell.keep_pace()
         is_final, was_tested = number == len(chain.rest), shell.is_tested
         shell.is_tested |= negated or not is_final
         try:
@@ -297,7 +299,9 @@ async def _compound(shell: Shell, command: grammar.Command, io: Io, *, last: boo
             await shell.tick()
         shell.status = status
     elif isinstance(command, grammar.For):
-        fields = shell.arguments if command.words is None else await Expansion(shell, io).fields(command.words)
+        expansion = Expansion(shell, io)
+        fields = shell.arguments if command.words is None else await expansion.fields(command.words)
+        await shell.handle(expansion.size)
         shell.status = 0
         for value in fields:
             shell[command.name] = value

@@ -24,6 +24,7 @@ from orrery.userland.system.memory import TOO_DEEP, KeptOutput, OutOfMemory, siz
 _COMMAND_NS = 2 * MILLISECOND
 _LATE_NS = 100 * MILLISECOND  # time is spent in steps of this size
 _BUSY = 500  # the duration doubles after this many commands without a pause
+_UNTIMED = 100  # loops, subshells and definitions in a row count as one command
 _SLOW = 64 << 10  # from this many characters on, each 1024 count as a command
 _MAX_FRAMES = 750  # of Python's stack, which has 1000; they are estimated, so that every Python gives the same result
 _CALL_FRAMES = 6
@@ -59,7 +60,7 @@ class Shell(ShellScope):
         self._inner: Shell | None = None  # a nested shell, which receives the signals
         self._rebound: list[tuple[Io, Io]] = []  # by ``exec >FILE``
         self._started_ns = context.kernel.now_ns
-        self._frames = self._late_ns = 0
+        self._frames = self._late_ns = self._untimed = 0
         self._busy = 0.0
 
     # -- for callers
@@ -149,12 +150,20 @@ class Shell(ShellScope):
     async def tick(self) -> None:
         """Counts an executed command, and what the shell holds. Raises OutOfMemory."""
         self._account()
-        self._busy += 1
+        self._busy, self._untimed = self._busy + 1, 0
         if self._busy <= 0:
             return
         cost_ns = min(SECOND, _COMMAND_NS << min(10, int(self._busy) // _BUSY))
         self.context.spend(cost_ns)
         self._late_ns += cost_ns
+        if self._late_ns >= _LATE_NS:
+            await self.settle()
+
+    async def keep_pace(self) -> None:
+        """Counts a command that takes no time of its own, and waits for the time that subshells have taken."""
+        self._untimed += 1
+        if self._untimed > _UNTIMED:
+            await self.tick()
         if self._late_ns >= _LATE_NS:
             await self.settle()
 
@@ -240,6 +249,7 @@ class Shell(ShellScope):
         other.pid, other.owner, other.command = self.pid, self.owner or self, self.command
         other._busy, other._frames, other._started_ns = self._busy, self._frames, self._started_ns
         other.other_size, other.shared_size, other.loops = self.other_size, self.shared_size, self.loops
+        other._untimed = self._untimed
         return other
 
     def forked(self) -> Shell:
@@ -268,6 +278,7 @@ class Shell(ShellScope):
     def spend_with(self, other: Shell) -> None:
         """Takes over the status of a subshell, and the time that it still has to wait."""
         self.status, self._late_ns = other.status, self._late_ns + other._late_ns
+        self._untimed = max(self._untimed, other._untimed)
 
     async def supervise(self, other: Shell, work: Awaitable[int]) -> int:
         """Waits for a nested shell, which receives this shell's signals meanwhile."""

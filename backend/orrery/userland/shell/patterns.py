@@ -11,7 +11,7 @@ from orrery.userland.shell.tokens import Part, Word
 from orrery.userland.system.memory import ITEM, check_size
 
 _ATOM = re.compile(r"\[([!^]?+)(\]?+(?:\[:\w+:\]|\\.|[^]])*+)\]|\\?(.)", re.DOTALL)
-_MEMBER = re.compile(r"\[:(\w+):\]|\\?.", re.DOTALL)
+_MEMBER = re.compile(r"\[:(\w+):\]|\\?(.)(?:-\\?(.))?", re.DOTALL)
 _RANGE = re.compile(r"(?:(-?\d{1,18})\.\.(-?\d{1,18})|([A-Za-z])\.\.([A-Za-z]))(?:\.\.-?(\d{1,18}))?")
 _LONGEST = 10_000  # of a pattern with wildcards, and of a text in which one with * is searched
 
@@ -24,8 +24,20 @@ def literal(text: str) -> str:
 def _atom(found: re.Match[str]) -> str:
     if found[3]:
         return {"*": "*", "?": "."}.get(found[0], re.escape(found[3]))
-    members = _MEMBER.sub(lambda at: CLASSES.get(at[1]) or (at[0] if at[0] == "-" else re.escape(at[0][-1])), found[2])
+    members = _MEMBER.sub(_member, found[2])
+    if not members:
+        return "." if found[1] else "(?!)"
     return f"[{'^' * bool(found[1])}{members}]"
+
+
+def _member(found: re.Match[str]) -> str:
+    """Translates a class, a character or a range in brackets. An unknown class and a reversed range are empty."""
+    name, first, last = found.groups()
+    if name:
+        return CLASSES.get(name, "")
+    if last is None:
+        return re.escape(first)
+    return f"{re.escape(first)}-{re.escape(last)}" if first <= last else ""
 
 
 @lru_cache(maxsize=64)
@@ -37,10 +49,7 @@ def _compiled(pattern: str, *, longest: bool = True, backwards: bool = False, en
     for atom in [*map(_atom, _ATOM.finditer(pattern))][::-1 if backwards else 1]:
         pieces[-1:] = [pieces[-1], ""] if atom == "*" else [pieces[-1] + atom]
     last = f".*{'' if longest else '?'}{pieces.pop()}" if pieces[1:] else ""
-    try:
-        return re.compile(pieces[0] + "".join(f"(?>.*?{piece})" for piece in pieces[1:]) + last + end, re.DOTALL)
-    except re.error:
-        return re.compile("(?!)")
+    return re.compile(pieces[0] + "".join(f"(?>.*?{piece})" for piece in pieces[1:]) + last + end, re.DOTALL)
 
 
 def matches(text: str, pattern: str) -> bool:

@@ -14,9 +14,9 @@ from orrery.userland.shell.inputs import Io
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import KeptOutput, check_size
 
-_FORMAT = re.compile(r"%([-0 +#]*)(\*|\d{0,9})(\.\*|\.\d{0,9})?l*(?:\(([^)]*)\))?(.?)|[^%]+", re.DOTALL)
-_INTEGER = re.compile(r"\s*[-+]?(0[xX][0-9a-fA-F]{1,16}|0[0-7]{0,22}|[1-9]\d{0,18})")
-_DECIMAL = re.compile(r"\s*[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d\d?)?")
+_FORMAT = re.compile(r"%([-0 +#]*)(\*|\d{0,9})(\.\*|\.\d{0,9})?l*(?:\(([^)]*)\))?(.?)|[^%]+", re.DOTALL | re.ASCII)
+_INTEGER = re.compile(r"\s*[-+]?(0[xX][0-9a-fA-F]{1,16}|0[0-7]{0,22}|[1-9]\d{0,18})", re.ASCII)
+_DECIMAL = re.compile(r"\s*[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d\d?)?", re.ASCII)
 
 
 async def echo(shell: Shell, words: list[str], io: Io) -> int:

@@ -5,11 +5,14 @@ from __future__ import annotations
 import re
 from collections import deque
 
+from orrery.machinery.expressions.numbers import integer_of
 from orrery.userland.options import UsageError
 from orrery.userland.shell.inputs import Write
 from orrery.userland.tools.text.awk.evaluation import AwkValues, InputText, number_of
 from orrery.userland.tools.text.awk.grammar import RECORD, AwkReader, AwkRule, Node, awk_text
 from orrery.userland.tools.text.streams import TextJob, TextSource, text_tool
+
+_EFFORT_OF_ROUND = 2048
 
 
 @text_tool("-F= -v= -f=", mixed=False, status=2)
@@ -27,8 +30,6 @@ async def awk(job: TextJob) -> None:
         await run.program(AwkReader("\n".join(lines)).rules())
     except RecursionError:
         raise UsageError("a program nested this deeply is not simulated") from None
-    except (ArithmeticError, ValueError) as error:
-        raise UsageError(str(error) + ": not simulated" * (type(error).__module__ == "builtins")) from None
 
 
 class _Run:
@@ -61,6 +62,7 @@ class _Run:
         await self._block([rule.action for rule in rules if rule.first == "END"])
 
     async def _read(self, place: Node) -> bool:
+        await self._pace()
         variables = self._values.variables
         while True:
             end = self._values.text_of(variables["RS"])
@@ -77,7 +79,14 @@ class _Run:
                 self._source = self._job.open(path)
                 variables |= {"FILENAME": path, "FNR": 0.0}
 
+    async def _pace(self) -> None:
+        """Counts long texts and expressions as rounds of a loop, so that they take time too."""
+        if rounds := self._values.effort // _EFFORT_OF_ROUND:
+            self._values.effort = 0
+            await self._job.work(rounds)
+
     async def _run(self, node: Node) -> str:
+        await self._pace()
         jump: str | None = await getattr(self, f"_{node[0]}")(*node[1:])
         return jump or ""
 
@@ -99,7 +108,7 @@ class _Run:
 
     async def _jump(self, word: str, code: Node | None) -> str:
         if code is not None:
-            self._job.status = int(number_of(self._values.value(code))) % 256
+            self._job.status = integer_of(number_of(self._values.value(code))) % 256
         return word
 
     async def _if(self, condition: Node, then: Node, otherwise: Node | None) -> str:

@@ -2,28 +2,40 @@
 
 from __future__ import annotations
 
-import math
 import operator
 import re
 from collections.abc import Callable, Mapping
 from typing import Any
 
 from orrery.kernel import RandomStream
+from orrery.machinery.encoding.byte_text import text_of
+from orrery.machinery.expressions import numbers
 from orrery.machinery.expressions.automaton import Pattern
+from orrery.machinery.expressions.numbers import integer_of
 from orrery.userland.options import UsageError
 from orrery.userland.regular import compile_pattern
 from orrery.userland.system.memory import ITEM, KeptOutput, check_size
 from orrery.userland.tools.text.awk.grammar import NUMBER, Node
 
 Value = float | str | None
+_MAX_EFFORT = 256 << 20  # of one statement
 _NUMBER = re.compile(rf"\s*([-+]?{NUMBER})\s*")
 _FORMAT = re.compile(r"%([-+ #0]*)(\*|[0-9]{0,9})(?:\.(\*|[0-9]{0,9}))?l?(.?)")
 _COMPARISONS = {
     "<": operator.lt, "<=": operator.le, "==": operator.eq, "!=": operator.ne, ">": operator.gt, ">=": operator.ge,
 }
+
+
+def _divisor(value: float) -> float:
+    if not value:
+        raise UsageError("division by zero")
+    return value
+
+
 _ARITHMETIC: Mapping[str, Callable[..., float]] = {
-    "+": operator.add, "-": operator.sub, "*": operator.mul, "/": operator.truediv, "%": math.fmod, "^": math.pow,
-    "int": lambda value: float(int(value)), "sqrt": math.sqrt, "exp": math.exp, "log": math.log,
+    "+": operator.add, "-": operator.sub, "*": operator.mul, "/": lambda a, b: a / _divisor(b),
+    "%": lambda a, b: numbers.remainder(a, _divisor(b)), "^": numbers.power, "int": numbers.truncated,
+    "sqrt": numbers.sqrt, "exp": numbers.exp, "log": numbers.log,
 }
 
 
@@ -45,8 +57,13 @@ def _size(value: Value) -> int:
     return len(value) if isinstance(value, str) else 0
 
 
+def _character(code: int) -> str:
+    """For ``%c``. A number that is not a character gives its lowest byte."""
+    return chr(code) if 0 <= code < 0xD800 or 0xE000 <= code < 0x110000 else text_of(bytes([code & 255]))
+
+
 class AwkValues:
-    """Raises UsageError, and ArithmeticError or ValueError for what has no finite result."""
+    """Raises UsageError."""
 
     def __init__(self, environment: Mapping[str, str], random: RandomStream, close: Callable[[str], object]) -> None:
         self.variables: dict[str, Value] = {
@@ -56,10 +73,17 @@ class AwkValues:
         self.arrays: dict[str, dict[str, Value]] = {"ENVIRON": {k: InputText(v) for k, v in environment.items()}}
         self._fields: list[Value] = [""]  # the record, and its fields
         self._random, self._close, self._held = random, close, 0
+        self.effort = 0  # since the command last reset it: each character counts 1, and each value ITEM
 
     def value(self, node: Node) -> Value:
         result: Value = getattr(self, f"_{node[0]}")(*node[1:])
+        self._spend(ITEM + _size(result))
         return result
+
+    def _spend(self, effort: int) -> None:
+        self.effort += effort
+        if self.effort > _MAX_EFFORT:
+            raise UsageError("this statement is too much work for the simulation")
 
     def text(self, node: Node) -> str:
         return self.text_of(self.value(node))
@@ -84,15 +108,18 @@ class AwkValues:
                 return "%"
             if not found[4] or found[4] not in "cdiouxXeEfgGs" or len(left) <= found[0].count("*"):
                 raise UsageError(f"the format {found[0]} lacks its argument, or is not simulated")
-            width, digits = (str(int(number_of(left.pop()))) if each == "*" else each for each in found.group(2, 3))
+            width, digits = (
+                str(integer_of(number_of(left.pop()))) if each == "*" else each for each in found.group(2, 3)
+            )
+            digits = None if digits and digits[0] == "-" else digits  # C ignores a negative precision
             value, kind = left.pop(), found[4]
             size += abs(int(width or 0)) + int(digits or 0) + _size(value)
             check_size(size)
             shown: Any = self.text_of(value) if kind == "s" else number_of(value)
             if kind == "c":
-                shown, kind = chr(int(shown)) if _is_number(value) else str(value)[:1], "s"
+                shown, kind = _character(integer_of(shown)) if _is_number(value) else str(value)[:1], "s"
             spec = f"%{found[1]}{width}{'' if digits is None else '.' + digits}{kind}"
-            return str(spec % (int(shown) if kind in "diouxX" else shown))
+            return str(spec % (integer_of(shown) if kind in "diouxX" else shown))
 
         return _FORMAT.sub(one, form)
 
@@ -124,8 +151,9 @@ class AwkValues:
             record = self.text_of(value)
             self._fields = [InputText(record), *self._parts(record, ("variable", "FS"))]
             return
-        fields, count = self._fields, max(0, int(number_of(value))) if index is None else index
+        fields, count = self._fields, max(0, integer_of(number_of(value))) if index is None else index
         check_size(count * ITEM)
+        self._spend(max(count, len(fields)) * ITEM)
         fields += [""] * (count + 1 - len(fields))
         fields[count + (index is None):None if index is None else count + 1] = [] if index is None else [value]
         mark = self.text_of(self.variables["OFS"])
@@ -133,7 +161,7 @@ class AwkValues:
         fields[0] = InputText(mark.join(map(self.text_of, fields[1:])))
 
     def _index(self, node: Node) -> int:
-        if (index := int(number_of(self.value(node)))) < 0:
+        if (index := integer_of(number_of(self.value(node)))) < 0:
             raise UsageError(f"negative field index ${index}")
         return index
 
@@ -148,6 +176,7 @@ class AwkValues:
             ends = [0, *(at for found in self._regex(separator).finditer(text) if found[0] for at in found.span())]
             parts = [text[begin:end] for begin, end in zip(ends[::2], [*ends[1::2], len(text)], strict=True)]
         check_size(len(parts) * ITEM)
+        self._spend(len(parts) * ITEM)
         return [*map(InputText, parts)] if text else []
 
     # -- the kinds of expressions
@@ -224,6 +253,7 @@ class AwkValues:
         place, parts = self._key(place), re.findall(r"\\[\\&]|&|\\|[^\\&]+", self.text(new))
         text, made, at, count = self.text(place), KeptOutput(), 0, 0.0
         for found in self._regex(pattern).finditer(text):
+            self._spend(ITEM * (1 + len(parts)))
             made(text[at:found.span()[0]])
             for part in parts:
                 made(found[0] if part == "&" else part[-1] if part[0] == "\\" else part)
@@ -242,8 +272,8 @@ class AwkValues:
         if name in _ARITHMETIC:
             return _ARITHMETIC[name](number_of(values[0]))
         if name == "substr":
-            begin = max(0, int(number_of(values[1])) - 1)
-            return text[begin:begin + max(0, int(number_of(values[2]))) if values[2:] else None]
+            begin = max(0, integer_of(number_of(values[1])) - 1)
+            return text[begin:begin + max(0, integer_of(number_of(values[2]))) if values[2:] else None]
         if name == "sprintf":
             return self.formatted(text, values[1:])
         if name in ("length", "index"):

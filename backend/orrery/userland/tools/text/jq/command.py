@@ -11,7 +11,7 @@ from orrery.userland.options import UsageError
 from orrery.userland.system.memory import check_size
 from orrery.userland.tools.text.jq.evaluation import JqEvaluation
 from orrery.userland.tools.text.jq.grammar import Tree, parse
-from orrery.userland.tools.text.jq.values import MOST_STEPS, JqError, JqTooMuch, is_true
+from orrery.userland.tools.text.jq.values import MOST_STEPS, JqError, JqTooMuch, is_true, whole_characters
 from orrery.userland.tools.text.scanner import TextScriptError
 from orrery.userland.tools.text.streams import TextJob, TextSource, bare, text_tool
 
@@ -38,7 +38,8 @@ async def jq(job: TextJob) -> None:
     for option, pair in given.order:
         name, _, value = pair.partition("=")
         try:
-            scope |= {f"${name}": value if option == "arg" else _DECODER.decode(value)} if "arg" in option else {}
+            if "arg" in option:
+                scope[f"${name}"] = value if option == "arg" else _DECODER.decode(whole_characters(value))
         except (ValueError, RecursionError):
             raise UsageError("invalid JSON text passed to --argjson") from None
     code, kept, slurps = 4 * ("exit-status" in given), list[Any](), "slurp" in given
@@ -87,7 +88,7 @@ async def _next_values(job: TextJob, source: TextSource) -> list[Any]:
 
 
 def _decoded(text: str) -> list[Any]:
-    values, at = [], 0
+    text, values, at = whole_characters(text), [], 0
     while at < len(text):
         if text[at].isspace():
             at += 1
@@ -106,7 +107,7 @@ async def _run(job: TextJob, tree: Tree, value: Any, scope: dict[str, Any], code
             work.spend(result)
             is_raw = isinstance(result, str) and ("raw-output" in given or joins)
             text = result if is_raw else work.text(result, indent, sort="sort-keys" in given)
-            job.print(text.encode(errors="replace").decode() + "\n" * (not joins))
+            job.print(text + "\n" * (not joins))
             code = int("exit-status" in given and not is_true(result))
     except JqError as error:
         job.warn(f"jq: error (at <stdin>): {error}\n")

@@ -130,7 +130,7 @@ class JqEvaluation(JqBudget):
                     old = child(old, key)
                 new = [*islice(self.results(right, old, scope), 1)] if operator == "|=" else [
                     given if operator == "=" else self.combine(operator[0], old, given)]
-                changed = with_child(changed, at, new[0]) if new else changed
+                changed = with_child(self, changed, at, new[0]) if new else changed
                 emptied += [] if new else [at]
             yield without(changed, emptied), None
 

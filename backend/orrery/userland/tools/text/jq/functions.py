@@ -12,8 +12,18 @@ from itertools import islice
 from typing import Any
 from urllib.parse import quote
 
+from orrery.machinery.expressions import numbers
 from orrery.userland.regular import compile_pattern
-from orrery.userland.tools.text.jq.values import LONGEST, JqBudget, JqError, JqTooMuch, child, is_true, kind_of
+from orrery.userland.tools.text.jq.values import (
+    LONGEST,
+    JqBudget,
+    JqError,
+    JqTooMuch,
+    child,
+    is_true,
+    kind_of,
+    whole_characters,
+)
 from orrery.userland.tools.text.scanner import TextScriptError
 
 
@@ -97,13 +107,13 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     "reverse/0": lambda work, value: [] if value is None else value[::-1],
     "to_entries/0": lambda work, value: [{"key": key, "value": each} for key, each in work.items(value)],
     "from_entries/0": _from_entries,
-    "floor/0": lambda work, value: float(math.floor(value)),
-    "ceil/0": lambda work, value: float(math.ceil(value)),
-    "round/0": lambda work, value: math.copysign(math.floor(abs(value) + 0.5), value),
+    "floor/0": lambda work, value: numbers.floor(value),
+    "ceil/0": lambda work, value: numbers.ceil(value),
+    "round/0": lambda work, value: math.copysign(numbers.floor(abs(value) + 0.5), value),
     "tostring/0": JqBudget.plain,
     "tonumber/0": lambda work, value: float(value),
     "tojson/0": JqBudget.text,
-    "fromjson/0": lambda work, value: json.loads(value, parse_int=float),
+    "fromjson/0": lambda work, value: json.loads(whole_characters(value), parse_int=float),
     "ascii_downcase/0": lambda work, value: value.encode().lower().decode(),
     "ascii_upcase/0": lambda work, value: value.encode().upper().decode(),
     "startswith/1": lambda work, value, part: value.startswith(part),

@@ -6,6 +6,7 @@ import json
 import re
 from typing import Any
 
+from orrery.userland.tools.text.jq.values import whole_characters
 from orrery.userland.tools.text.scanner import ScriptScanner, TextScriptError
 
 Tree = tuple[Any, ...]
@@ -137,7 +138,7 @@ class _Reader(ScriptScanner):
                 raise TextScriptError("syntax error, unexpected $end")
             self.at = found.end()
             try:
-                piece: Tree = ("value", json.loads(f'"{found[1]}"', strict=False))
+                piece: Tree = ("value", json.loads(whole_characters(f'"{found[1]}"'), strict=False))
             except ValueError:
                 raise TextScriptError("Invalid escape") from None
             whole = piece if whole is None else ("binary", "+", whole, piece)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+import re
 from typing import Any
 
 from orrery.userland.tools.text.scanner import TextScriptError
@@ -12,6 +13,7 @@ MOST_STEPS = 300_000
 LONGEST = 1_000_000
 _KINDS = ("null", "boolean", "number", "string", "array", "object")
 _KIND_OF_TYPE: dict[type, str] = {str: "string", list: "array", dict: "object"}
+_ESCAPE = re.compile(r"\\(?:u[dD][89abAB]\w\w\\u[dD][c-fC-F]\w\w|(u[dD][89a-fA-F][0-9a-fA-F]{2})|.)")
 
 
 class JqError(Exception):
@@ -45,6 +47,7 @@ class JqBudget:
     def text(self, value: Any, indent: str = "", *, sort: bool = False, margin: str = "\n") -> str:
         """JSON; on one line without ``indent``."""
         self.spend(value)
+        self.left -= len(margin) // 64
         if kind_of(value) == "number":
             return "null" if math.isnan(value) else _number_text(value)
         if not value or not isinstance(value, list | dict):
@@ -107,6 +110,11 @@ class JqBudget:
         return [*value.items()] if isinstance(value, dict) else [*enumerate(value)]
 
 
+def whole_characters(text: str) -> str:
+    """Replaces each escape for half of a surrogate pair in a JSON text with that of U+FFFD, as jq reads it."""
+    return _ESCAPE.sub(lambda found: r"\ufffd" if found[1] else found[0], text)
+
+
 def _number_text(value: float) -> str:
     if math.isinf(value):
         return f"{'-' if value < 0 else ''}1.7976931348623157e+308"
@@ -132,17 +140,18 @@ def child(value: Any, key: Any) -> Any:
     raise JqError(f"Cannot index {kind_of(value)} with {json.dumps(key) if isinstance(key, str) else kind_of(key)}")
 
 
-def with_child(value: Any, path: tuple[Any, ...], new: Any) -> Any:
+def with_child(work: JqBudget, value: Any, path: tuple[Any, ...], new: Any) -> Any:
     """A copy with another value at the path."""
     if not path:
         return new
-    inner = with_child(child(value, path[0]), path[1:], new)
+    inner = with_child(work, child(value, path[0]), path[1:], new)
     if isinstance(path[0], str):
         return {**(value or {}), path[0]: inner}
     at = int(path[0])
     if at > LONGEST:
         raise JqTooMuch
     copy = [*(value or ()), *[None] * (at + 1 - len(value or ()))]
+    work.spend(copy)
     copy[at] = inner
     return copy
 
