@@ -1,41 +1,14 @@
 """Web servers answer with the files that are in their container."""
 
-from typing import Any
 
 import pytest
 from shell_lab import ShellLab
+from web_lab import Web
 
-from orrery.images.catalogue import Catalogue
-from orrery.kernel import SECOND, Kernel
-from orrery.node.behaviour import behaviour_of
-from orrery.node.containerd.contents import ContainerContents
+from orrery.kernel import SECOND
 from orrery.node.containerd.log import MAX_LINES
-from orrery.node.containerd.machine import Machine
-from orrery.node.traffic.pages import page
-from orrery.userland.files.container import ContainerFiles
-from orrery.userland.http import HttpPage, Request
-from orrery.userland.program import Launch
 
 NGINX, APACHE, SITE = "/usr/share/nginx/html", "/usr/local/apache2/htdocs", "/etc/nginx/conf.d/default.conf"
-
-
-class Web:
-    """One container on a machine."""
-
-    def __init__(self, image: str, *command: str, files: dict[str, str] | None = None) -> None:
-        self.kernel = Kernel(1)
-        machine = self.machine = Machine(self.kernel.add_host("worker-1", ip="10.0.0.21", role="worker"), Catalogue())
-        found = machine.image(image)
-        self.files = ContainerFiles(None, None, {**found.files, **(files or {})})
-        behaviour, launch = behaviour_of(found, command, (), files=self.files), Launch((), "default", "web", "main")
-        machine.start("id", "uid", "10.244.1.2", behaviour, launch, ContainerContents(found, files=self.files))
-        (self.running,) = machine.every()
-        self.kernel.run_for(2 * SECOND)
-
-    def get(self, path: str, port: int = 80, **more: Any) -> HttpPage:
-        answer = page(self.running, port, Request(**{"method": "GET", "path": path, "host": "web", **more}))
-        assert answer is not None
-        return answer
 
 
 @pytest.mark.parametrize(("image", "command", "root", "missing", "no_index", "moved"), [
@@ -88,6 +61,7 @@ def test_nginx_that_a_script_starts_reads_the_file_that_it_is_given() -> None:
     ("server {\n", f'unexpected end of file, expecting "}}" in {SITE}:2'),
     ("server { server_name a location / { } }", f'directive "server_name" is not terminated by ";" in {SITE}:1'),
     ("server { lisen 80; }", f'unknown directive "lisen" in {SITE}:1'),
+    ("server { listen 99999; }", f'invalid port in "99999" of the "listen" directive in {SITE}:1'),
     ("events {}", f'"events" directive is not allowed here in {SITE}:1'),
     ("include /none;", f'open() "/none" failed (2: No such file or directory) in {SITE}:1'),
     (f"include {SITE};", f"this many nested blocks or included files are not simulated in {SITE}:1"),

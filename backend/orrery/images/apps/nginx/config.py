@@ -32,6 +32,7 @@ _COUNTS = {  # of arguments
     "add_header": (2, 3), "proxy_set_header": (2,), "stub_status": (0, 1), "events": (0,), "http": (0,),
 }
 _LISTEN = re.compile(r"default(_server)?|ssl|http2|quic|bind|deferred|reuseport|proxy_protocol|\w+=.*")
+_PORT = re.compile(r"(?!unix:)(?:.*:)?(?=[0-9])0*+([0-9]*)")
 _QUIET = re.compile(  # the other directives that are followed, and those that change no answer here
     r"index|error_log|log_(format|not_found)|worker_\w+|use|multi_accept|tcp_no(push|delay)|keepalive(_requests)?|"
     r"(?!proxy_)\w+_timeout|\w+_(temp_path|buffers|buffer_size|hash_(max|bucket)_size)|gzip_\w+|proxy_(buffering|http_version)|"
@@ -137,5 +138,7 @@ def _problem(directive: NginxDirective, outer: str, *, is_real: bool) -> str:
         return f'invalid number of arguments in "{name}" directive'
     if name == "ssl_protocols":
         return next((f'invalid value "{word}"' for word in rest if word.lower() not in PROTOCOLS), "")
+    if name == "listen" and (port := _PORT.fullmatch(rest[0])) and not 0 < int(port[1][:6] or 0) < 65536:
+        return f'invalid port in "{rest[0]}" of the "listen" directive'
     wrong = [word for word in rest[1:] if name == "listen" and not _LISTEN.fullmatch(word)]
     return f'invalid parameter "{wrong[0]}"' if wrong else ""

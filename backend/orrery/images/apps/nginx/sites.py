@@ -16,7 +16,7 @@ from orrery.userland.files.interface import FileSystem
 from orrery.userland.options import UsageError
 
 MAIN, FOLDER = "/etc/nginx/nginx.conf", "/etc/nginx/conf.d"
-_LISTEN = re.compile(r"(?:\S*:)?(\d{1,5})")
+_LISTEN = re.compile(r"(?:\S*:)?([0-9]{1,5})")
 
 
 class Location(NamedTuple):
