@@ -77,6 +77,12 @@ def test_the_error_for_a_bad_script_names_the_step(tmp_path: Path, text: str, se
 
 
 @pytest.mark.integration
+def test_an_object_whose_metadata_is_a_number_does_not_end_the_run(tmp_path: Path) -> None:
+    path = script(tmp_path, "- {at: 0s, apply: {kind: Pod, metadata: 3}}")
+    assert CliRunner().invoke(command, ["--for", "1s", "--script", str(path)]).exit_code == 0
+
+
+@pytest.mark.integration
 def test_a_script_changes_the_workers_and_prints_the_output_of_its_lines(tmp_path: Path) -> None:
     steps = """
 - {at: 0s, addWorker: {zone: zone-b}}

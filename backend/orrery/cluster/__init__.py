@@ -2,6 +2,7 @@
 
     config     the configuration of a cluster, and ``default_config``
     load       reads it from a file: a kubeadm ``ClusterConfiguration``, Orrery's ``Cluster`` (see ``keys``), or both
+    stored     checks the one in a run file
     build      creates hosts and processes, connected as kubeadm does
     cluster    the running cluster, and how it boots
     cloud/     a simulated cloud, with its cloud-controller-manager

@@ -17,7 +17,8 @@ from typing import Any, Literal
 import orjson
 from pydantic import Field, TypeAdapter, ValidationError
 
-from orrery.cluster import ClusterConfig, default_config
+from orrery.cluster import ClusterConfig, ConfigError, default_config
+from orrery.cluster.stored import check_stored
 from orrery.images.apps.defined import IMAGE_KEYS
 from orrery.kernel import Input, Kernel, localized
 from orrery.machinery.encoding.documents import DocumentError, read_json
@@ -38,8 +39,8 @@ class RunError(ValueError):
 
 
 class InputDocument(Model):
-    steps: int = Field(ge=0)
-    time_ns: int = Field(ge=0)
+    steps: int = Field(ge=0, lt=2**63)
+    time_ns: int = Field(ge=0, lt=2**63)
     kind: str
     payload: Any
 
@@ -51,11 +52,11 @@ class RunDocument(Model):
     version: str = Field(default_factory=release)
     name: str = ""
     seed: int = Field(ge=0, lt=2**53)
-    epoch_s: int
+    epoch_s: int = Field(ge=0, lt=2**33)  # from 1970 to 2242
     config: Mapping[str, Any] | None = None  # None: the default cluster
     inputs: tuple[InputDocument, ...] = ()
-    until_ns: int = Field(ge=0)
-    until_steps: int = Field(ge=0)
+    until_ns: int = Field(ge=0, lt=2**63)
+    until_steps: int = Field(ge=0, lt=2**63)
     digest: str = ""
 
     def cluster(self) -> ClusterConfig:
@@ -64,11 +65,12 @@ class RunDocument(Model):
             return default_config()
         try:
             config = _CONFIG.validate_python(_with_own_images(self.config))
-        except ValidationError as error:
+            check_stored(config, _CONFIG.dump_python(config, mode="json", exclude={"objects"}))
+        except (ValidationError, ConfigError) as error:
             raise RunError(localized(
                 "the run's configuration is not valid: {error}",
                 "실행의 클러스터 설정이 올바르지 않습니다. {error}",
-                error=first_error(error),
+                error=first_error(error) if isinstance(error, ValidationError) else str(error),
             )) from None
         for file in missing(config.scheduler_plugins):
             raise RunError(localized(

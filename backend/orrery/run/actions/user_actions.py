@@ -13,6 +13,7 @@ from orrery.client import ApiClient
 from orrery.images.apps.defined import DefinedImages
 from orrery.kernel import SECOND, Address, Kernel, Process, RpcError, RpcFailure, Task, localized
 from orrery.kernel.faults import BadArgument, find_fault
+from orrery.machinery.objects import dig
 from orrery.machinery.resources import DEPLOYMENTS, Resource, by_kind, by_name
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError, is_watch_path, status_failure
 from orrery.records.actions import ApplyResult
@@ -322,7 +323,7 @@ def _short(path: str) -> str:
 def _title_of(document: Mapping[str, Any]) -> str:
     resource: Resource | None = by_kind(str(document.get("apiVersion")), str(document.get("kind")))
     kind = resource.plural if resource is not None else str(document.get("kind")).lower()
-    return f"{kind}/{(document.get('metadata') or {}).get('name', '')}"
+    return f"{kind}/{dig(document, 'metadata', 'name', default='')}"
 
 
 def _unavailable(error: RpcError) -> ApiResponse:
