@@ -23,8 +23,8 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .PHONY: help run test test-integration test-long test-share test-python test-frontend test-browser setup check check-python \
-        check-frontend pythons kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos fuzz mutants \
-        mutants-random api-fuzz equivalence atlas frames film docs pictures lock wheels lowest browser clean
+        check-frontend pythons kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos fuzz \
+        mutants mutants-random api-fuzz equivalence atlas frames film docs pictures lock wheels lowest browser clean
 
 help: ## list these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
