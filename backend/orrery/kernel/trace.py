@@ -125,6 +125,7 @@ class LogLine(TraceEvent):
     text: str
 
 
+_LARGEST = 10**308  # JSON readers take a larger integer for infinity
 _OPTIONS = orjson.OPT_NON_STR_KEYS | orjson.OPT_PASSTHROUGH_SUBCLASS
 
 
@@ -142,7 +143,7 @@ def _with_encoded_integers(value: Any, plain: Plain) -> object:
     """Return a copy in which the integers are JSON already: orjson refuses those beyond 64 bits."""
     kind = type(value)
     if kind is int:
-        return orjson.Fragment(b"%d" % value)
+        return orjson.Fragment(b"%d" % max(-_LARGEST, min(value, _LARGEST)))
     if kind is dict:
         return {key: _with_encoded_integers(item, plain) for key, item in value.items()}
     if kind in (list, tuple):

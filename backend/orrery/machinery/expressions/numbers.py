@@ -21,6 +21,16 @@ def parse_int(text: str) -> int:
     return value
 
 
+def parse_hex(text: str, *, is_signed: bool = True) -> int:
+    """Reads a hexadecimal integer of 64 bits. Raises ValueError with Go's message."""
+    function, least = ("ParseInt", -LARGEST - 1) if is_signed else ("ParseUint", 0)
+    if not re.fullmatch("[-+]?[0-9a-fA-F]+" if is_signed else "[0-9a-fA-F]+", text):
+        raise ValueError(f'strconv.{function}: parsing "{text}": invalid syntax')
+    if not least <= int(text, 16) < least + 2**64:
+        raise ValueError(f'strconv.{function}: parsing "{text}": value out of range')
+    return int(text, 16)
+
+
 def integer_of(value: float) -> int:
     """Truncates a float to an integer. An infinite one becomes the nearest integer of 64 bits, and NaN becomes 0."""
     if math.isfinite(value):

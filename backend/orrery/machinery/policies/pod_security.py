@@ -68,7 +68,7 @@ def policies_of(
             level = RESTRICTED if mode == "enforce" else PRIVILEGED
         version = labels.get(f"{PREFIX}{mode}-version", defaults.get(f"{mode}-version", "latest"))
         minor = _LATEST
-        if re.fullmatch(r"v1\.(0|[1-9][0-9]*)", version):
+        if re.fullmatch(r"v1\.(0|[1-9][0-9]{0,17})", version):
             minor = int(version[3:])
         elif version != "latest":
             causes.append(_wrong(f"{mode}-version", version, 'must be "latest" or "v1.x"'))

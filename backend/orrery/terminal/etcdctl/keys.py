@@ -6,6 +6,7 @@ from typing import Any
 
 from orrery.etcd.requests.kv import FROM_KEY, Compaction, DeleteRange, Put, Range, prefix_end, printable
 from orrery.etcd_api import encoding
+from orrery.machinery.expressions.numbers import parse_hex, parse_int
 from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext
 from orrery.terminal.etcdctl.messages import print_header, print_json, print_pair
 from orrery.userland.options import ParsedOptions, UsageError
@@ -124,10 +125,10 @@ def show_delete(context: EtcdctlContext, message: Any) -> None:
 async def compaction(context: EtcdctlContext) -> int:
     if len(context.arguments) != 1:
         raise UsageError("compaction command needs 1 argument")
-    text = context.arguments[0]
-    if not text.lstrip("-").isdigit():
-        raise CommandError(1, f'strconv.ParseInt: parsing "{text}": invalid syntax')
-    revision = int(text)
+    try:
+        revision = parse_int(context.arguments[0])
+    except ValueError as error:
+        raise CommandError(1, str(error)) from None
     context.flow("request", f"etcdctl compaction {revision}", f"revision {revision}")
     await context.client().ask(Compaction(revision, "physical" in context.options))
     context.print(f"compacted revision {revision}")
@@ -153,13 +154,10 @@ def range_of(context: EtcdctlContext, name: str) -> tuple[bytes, bytes | None]:
 
 
 def lease_of(options: ParsedOptions) -> int:
-    text = options.last("lease", "0")
     try:
-        return int(text, 16)
-    except ValueError:
-        raise UsageError(
-            f'bad lease ID (strconv.ParseInt: parsing "{text}": invalid syntax), expecting ID in Hex'
-        ) from None
+        return parse_hex(options.last("lease", "0"))
+    except ValueError as error:
+        raise UsageError(f"bad lease ID ({error}), expecting ID in Hex") from None
 
 
 def print_key_value(context: EtcdctlContext, pair: Any) -> None:

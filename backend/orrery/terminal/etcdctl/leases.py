@@ -10,6 +10,7 @@ from orrery.etcd.requests.lease import LeaseGrant, LeaseKeepAlive, LeaseLeases, 
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.kernel import SECOND, sleep
+from orrery.machinery.expressions.numbers import parse_hex, parse_int
 from orrery.terminal.etcdctl.context import CommandError, EtcdctlContext, error_text
 from orrery.terminal.etcdctl.messages import go_json, print_header, print_json, quoted
 from orrery.terminal.etcdctl.printing import as_json
@@ -25,11 +26,13 @@ async def grant(context: EtcdctlContext) -> int:
     if len(context.arguments) != 1:
         raise UsageError("lease grant command needs TTL argument")
     text = context.arguments[0]
-    if not text.lstrip("-").isdigit():
-        raise UsageError(f'bad TTL (strconv.ParseInt: parsing "{text}": invalid syntax)')
+    try:
+        ttl_s = parse_int(text)
+    except ValueError as error:
+        raise UsageError(f"bad TTL ({error})") from None
     context.flow("request", "etcdctl lease grant", "lease")
     try:
-        message = encoding.lease_grant(await context.client().ask(LeaseGrant(0, int(text))))
+        message = encoding.lease_grant(await context.client().ask(LeaseGrant(0, ttl_s)))
     except EtcdError as error:
         raise CommandError(1, f"failed to grant lease ({error_text(error)})") from None
     if context.output == "json":
@@ -124,7 +127,6 @@ def _lease(context: EtcdctlContext, lacking: str) -> int:
     if len(context.arguments) != 1:
         raise UsageError(lacking)
     try:
-        return int(context.arguments[0], 16)
-    except ValueError:
-        why = f'strconv.ParseInt: parsing "{context.arguments[0]}": invalid syntax'
-        raise UsageError(f"bad lease ID arg ({why}), expecting ID in Hex") from None
+        return parse_hex(context.arguments[0])
+    except ValueError as error:
+        raise UsageError(f"bad lease ID arg ({error}), expecting ID in Hex") from None

@@ -14,6 +14,7 @@ from orrery.etcd.requests.cluster import (
 from orrery.etcd.requests.maintenance import MoveLeader
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
+from orrery.machinery.expressions.numbers import parse_hex
 from orrery.terminal.etcdctl.context import EtcdctlContext
 from orrery.terminal.etcdctl.keys import is_serializable
 from orrery.terminal.etcdctl.messages import print_header, print_json
@@ -146,6 +147,6 @@ def _id(context: EtcdctlContext, lacking: str) -> int:
 
 def _parse(text: str, error: type[ValueError]) -> int:
     try:
-        return int(text, 16)
-    except ValueError:
-        raise error(f'strconv.ParseUint: parsing "{text}": invalid syntax') from None
+        return parse_hex(text, is_signed=False)
+    except ValueError as problem:
+        raise error(str(problem)) from None

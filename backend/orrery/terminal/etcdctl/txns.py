@@ -7,6 +7,7 @@ from typing import Any
 
 from orrery.etcd.requests.kv import Compare, DeleteRange, Op, Put, Range, Txn, prefix_end, printable
 from orrery.etcd_api import encoding
+from orrery.machinery.expressions.numbers import parse_int
 from orrery.terminal.completion import split_words
 from orrery.terminal.etcdctl.context import INVALID_INPUT, CommandError, EtcdctlContext
 from orrery.terminal.etcdctl.keys import lease_of, show_delete, show_put, show_range
@@ -77,10 +78,10 @@ def _comparison(line: str) -> Compare:
     target = _TARGETS[match[1]]
     if target == "value":
         return Compare(match[2].encode(), target, match[3], match[4].encode())
-    number = match[4]
-    if not number.lstrip("-").isdigit():
-        raise CommandError(INVALID_INPUT, f"invalid txn compare request: {line}")
-    return Compare(match[2].encode(), target, match[3], int(number))
+    try:
+        return Compare(match[2].encode(), target, match[3], parse_int(match[4]))
+    except ValueError:
+        raise CommandError(INVALID_INPUT, f"invalid txn compare request: {line}") from None
 
 
 def _operation(line: str) -> Op:
