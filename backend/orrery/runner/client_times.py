@@ -10,6 +10,7 @@ import orjson
 
 from orrery.apiserver.requests import RequestInfo, resolve
 from orrery.kernel import SECOND
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding.bodies import media_type
 from orrery.machinery.encoding.protobuf import MEDIA_TYPE as PROTOBUF
 from orrery.machinery.encoding.protobuf import decode_protobuf
@@ -121,7 +122,7 @@ def _operation(operation: Any, within: wall_time.Fields, offset_s: int) -> Any:
         return operation
     inside: Any = within
     for part in str(operation.get("path", "")).split("/")[1:]:
-        if isinstance(inside, Mapping) and not (part.isdecimal() or part == "-"):  # an item of a list: see Fields
+        if isinstance(inside, Mapping) and not (is_decimal(part) or part == "-"):  # an item of a list: see Fields
             inside = inside.get(part) or inside.get(wall_time.ANY)
     if inside is None:
         return operation

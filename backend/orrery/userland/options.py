@@ -7,6 +7,8 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
+from orrery.machinery.digits import is_decimal
+from orrery.machinery.expressions.numbers import parse_int
 from orrery.machinery.expressions.automaton import Pattern, PatternTooComplex
 
 
@@ -56,12 +58,12 @@ class ParsedOptions:
             raise UsageError(f"argument '{self.rest[count]}' is unexpected or not simulated")
 
     def number(self, name: str, otherwise: int) -> int:
-        """Raises UsageError if the value is no number."""
+        """Raises UsageError unless the value is an integer of 64 bits."""
         value = self.last(name)
         if not value:
             return otherwise
         try:
-            return int(value)
+            return parse_int(value.strip())
         except ValueError:
             raise UsageError(f"invalid value {value!r} of --{name}") from None
 
@@ -102,7 +104,7 @@ class OptionSyntax:
             spelling, equals, value = word.partition("=")
             if word.startswith("--") or (len(spelling) > 2 and spelling in self.known):
                 self._take(given, spelling, value if equals else None, waiting)
-            elif self._number and word[:1] == "-" and word[1:].isdecimal():
+            elif self._number and word[:1] == "-" and is_decimal(word[1:]):
                 given.add(self._number, word[1:])
             elif word[:1] == "-" and len(word) > 1:
                 self._take_letters(given, word, waiting)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from ipaddress import ip_address
 
 from orrery.kernel import SECOND, ConnectionRefused, RpcError
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.ip_families import IPV4, IPV6, canonical, family_of
 from orrery.userland.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsQuery
 
@@ -72,7 +73,7 @@ def read_config(text: str) -> ResolverConfig:
             case ["options", *words]:
                 for word in words:
                     name, _, value = word.partition(":")
-                    if value.isdecimal():
+                    if is_decimal(value):
                         options[name] = int(value)
     return ResolverConfig(
         tuple(servers[:MAX_SERVERS]), search, min(options.get("ndots", 1), MAX_NDOTS),

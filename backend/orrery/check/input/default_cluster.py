@@ -14,6 +14,7 @@ from orrery.cluster.config import PODS_PER_WORKER, WorkerConfig, worker_ip
 from orrery.images.apps.pause import PAUSE
 from orrery.kernel import RandomStream, localized
 from orrery.machinery import quantity, selectors
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document, Object, dig
 from orrery.machinery.storage.csi_migration import OLD_ZONE, ZONE
 from orrery.machinery.workloads import pod_resources
@@ -106,7 +107,7 @@ def _values(terms: Sequence[list[Object]], *keys: str) -> Iterator[str]:
 def _value_for(requirement: Object) -> str:
     """Returns a label's value that meets a requirement."""
     value, step = str((requirement.get("values") or ["true"])[0]), {"Gt": 1, "Lt": -1}.get(requirement["operator"])
-    return str(max(0, int(value) + step)) if step and value.isdecimal() and len(value) < 19 else value
+    return str(max(0, int(value) + step)) if step and is_decimal(value) and len(value) < 19 else value
 
 
 def _pools(terms: Sequence[list[Object]]) -> list[dict[str, str]]:

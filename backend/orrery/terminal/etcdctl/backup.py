@@ -25,6 +25,7 @@ from orrery.etcd.errors import EtcdError
 from orrery.etcd.requests.kv import FROM_KEY
 from orrery.etcd.requests.watch import WatchEvent, WatchResponse
 from orrery.kernel import MILLISECOND, SECOND, sleep
+from orrery.machinery.digits import is_decimal
 from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl.context import PASSING, EtcdEndpoint, endpoints_of, error_text
 from orrery.terminal.go_flags import duration_ns
@@ -192,7 +193,7 @@ def _files(files: HostFiles, directory: str) -> tuple[dict[int, str], dict[int, 
         name = path.rpartition("/")[2]
         for prefix, suffix, found in (("snapshot-", ".db", snapshots), ("archive-", ".log", archives)):
             number = name.removeprefix(prefix).removesuffix(suffix)
-            if name == f"{prefix}{number}{suffix}" and number.isdigit():
+            if name == f"{prefix}{number}{suffix}" and is_decimal(number):
                 found[int(number)] = path
     return dict(sorted(snapshots.items())), dict(sorted(archives.items()))
 

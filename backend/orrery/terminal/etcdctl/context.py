@@ -15,6 +15,7 @@ from orrery.etcd.requests.header import Secret
 from orrery.etcd.server.membership import LOOPBACK
 from orrery.etcd.server.tls import CLOSED, PLAINTEXT, certificate_of
 from orrery.kernel import Address, Certificate
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.machinery.pki.handshake import readable
 from orrery.machinery.pki.pem_files import is_key_of
@@ -137,7 +138,7 @@ def endpoints_of(options: ParsedOptions, host: str) -> tuple[EtcdEndpoint, ...]:
 def endpoint_of(text: str, host: str) -> EtcdEndpoint:
     bare = text.partition("://")[2] or text
     name, _, port = bare.rstrip("/").partition(":")
-    if port and not port.isdigit():
+    if port and not is_decimal(port):
         raise UsageError(f"invalid endpoint {text!r}")
     where = host if name in (*LOOPBACK, "0.0.0.0") else name
     return EtcdEndpoint(text, Address(where, int(port or CLIENT_PORT)))

@@ -11,6 +11,7 @@ from functools import lru_cache, partial
 from typing import Any
 
 from orrery.kernel import Address
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.pki.der import Malformed
@@ -173,7 +174,7 @@ def access(config: dict[str, Any], flags: Flags, files: Mapping[str, str]) -> Ku
 
 def _timeout_ns(text: str) -> int:
     try:
-        return max(0, parse_go_duration(f"{text}s" if text.isdecimal() else text))
+        return max(0, parse_go_duration(f"{text}s" if is_decimal(text) else text))
     except ValueError:
         raise error("Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a "
                     "corresponding time unit (e.g. 1s | 2m | 3h)") from None
@@ -195,7 +196,7 @@ def _address(text: str) -> Address:
     host, _, port = rest.partition("/")[0].rpartition(":")
     if not host:
         return Address(port, 80 if scheme == "http" else 443)
-    if not port.isdecimal():
+    if not is_decimal(port):
         raise Failure(f'error: couldn\'t get current server API group list: parse "{text}": invalid port ":{port}"')
     return Address(host, int(port))
 

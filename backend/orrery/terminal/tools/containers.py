@@ -8,6 +8,7 @@ from typing import Any
 import orjson
 
 from orrery.kernel import SECOND, Channel, ConnectionRefused, RpcError, RpcFailure, localized
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.objects import dig
 from orrery.machinery.workloads.runtimes import CONTAINERD, kind_on, runtime_of, socket_of
@@ -310,7 +311,7 @@ async def _logs(invocation: Invocation, options: ParsedOptions, runtime: _Runtim
 async def _stop(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
     """Kills containers, after SIGTERM and ``--timeout`` seconds if that is given."""
     timeout = options.last("timeout") or "0"
-    if not timeout.isdecimal() or len(timeout) > 6:
+    if not is_decimal(timeout) or len(timeout) > 6:
         raise UsageError(f'invalid value "{timeout}" for flag -timeout: parse error')
     for wanted in options.rest or [""]:
         if (found := await runtime.find(invocation, wanted, "stop")) is None:

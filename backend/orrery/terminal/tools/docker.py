@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from orrery.images.apps.pause import PAUSE
 from orrery.kernel import RpcError, localized
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.workloads.runtimes import DOCKER, familiar
 from orrery.node import cri
 from orrery.node.containerd.log_files import precise_time
@@ -217,7 +218,7 @@ def _logs(invocation: Invocation, options: ParsedOptions, machine: Machine, chos
     if log is None:
         return
     lines = log.lines()
-    if tail.isdecimal() and len(tail) < 10:  # anything else means all
+    if is_decimal(tail) and len(tail) < 10:  # anything else means all
         lines = lines[max(0, len(lines) - int(tail)) :]
     for at_ns, stream, line in log.with_streams(lines):
         write = invocation.stderr if stream == "stderr" else invocation.stdout

@@ -11,6 +11,7 @@ from itertools import pairwise
 import orjson
 
 from orrery.kernel import SECOND, localized
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.portable import utc_time
 from orrery.machinery.workloads.runtimes import process_of, unit_of
 from orrery.terminal.command import Invocation
@@ -102,7 +103,7 @@ def _hosts(shell: ShellState, invocation: Invocation, options: ParsedOptions, un
 
 def _filter(shell: ShellState, options: ParsedOptions, units: list[str]) -> Callable[[JournalEntry], bool]:
     priority = options.last("priority", "debug")
-    most = _LEVELS.index(priority) if priority in _LEVELS else int(priority) if priority.isdigit() else -1
+    most = _LEVELS.index(priority) if priority in _LEVELS else int(priority) if is_decimal(priority) else -1
     if most < 0:
         raise UsageError(f"Unknown log level {priority}")
     now_ns = shell.host.wall_ns()

@@ -8,6 +8,7 @@ import re
 from collections.abc import Awaitable, Callable
 
 from orrery.kernel import SECOND
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.pki import der, p256, x509
 from orrery.machinery.pki.authority import subject_for
@@ -153,7 +154,7 @@ async def _asked_subject(invocation: Invocation, is_request: bool) -> str:
 def _validity(shell: ShellState, options: ParsedOptions) -> tuple[int, int]:
     """From now until the end of ``-days``, in Unix seconds."""
     days, now_s = options.last("days", "30"), shell.host.wall_ns() // SECOND
-    if not days.isdecimal() or len(days) > 5:
+    if not is_decimal(days) or len(days) > 5:
         raise UsageError("specify the number of days, up to 99999: -days 30")
     return now_s, now_s + int(days) * _DAY_S
 
@@ -282,7 +283,7 @@ async def _rand(shell: ShellState, invocation: Invocation, options: ParsedOption
     size = "".join(options.rest)
     if ("hex" in options) == ("base64" in options):
         raise UsageError("raw bytes are not simulated: use -hex or -base64")
-    if not size.isdecimal() or len(size) > 4 or not 0 < int(size) <= 4096:
+    if not is_decimal(size) or len(size) > 4 or not 0 < int(size) <= 4096:
         raise UsageError("specify the number of bytes, up to 4096: openssl rand -hex 16")
     data = bytes.fromhex(invocation.process.random.hex(2 * int(size)))
     text = base64.b64encode(data).decode() if "base64" in options else data.hex()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from orrery.machinery.digits import is_decimal
 from orrery.userland.files.identity import Identity
 from orrery.userland.files.interface import FileSystem
 
@@ -28,14 +29,14 @@ def accounts_in(text: str) -> list[Account]:
     """The users in a ``/etc/passwd``; invalid lines are left out."""
     lines = (line.split(":") for line in text.splitlines())
     return [Account(line[0], int(line[2]), int(line[3]), line[5], line[6]) for line in lines
-            if len(line) == 7 and line[2].isdecimal() and line[3].isdecimal()]
+            if len(line) == 7 and is_decimal(line[2]) and is_decimal(line[3])]
 
 
 def groups_in(text: str) -> list[Group]:
     """The groups in a ``/etc/group``; invalid lines are left out."""
     lines = (line.split(":") for line in text.splitlines())
     return [Group(line[0], int(line[2]), tuple(filter(None, line[3].split(",")))) for line in lines
-            if len(line) == 4 and line[2].isdecimal()]
+            if len(line) == 4 and is_decimal(line[2])]
 
 
 def accounts(files: FileSystem) -> list[Account]:

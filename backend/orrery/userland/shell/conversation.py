@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from orrery.machinery.digits import is_decimal
 from orrery.userland.files.users import user_name
 from orrery.userland.shell import grammar
 from orrery.userland.shell.context import Io, read_line
@@ -73,5 +74,5 @@ def _prompt(shell: Shell, name: str) -> str:
     sign = "$ " if files.user.uid else "# "
     if name.endswith("bash"):
         user = user_name(files, files.user.uid) if files.user.uid else "root"
-        return f"{'I have no name!' if user.isdecimal() else user}@{shell.context.hostname}:{shell.directory}{sign}"
+        return f"{'I have no name!' if is_decimal(user) else user}@{shell.context.hostname}:{shell.directory}{sign}"
     return f"{shell.directory} {sign}" if shell.context.image.base == "busybox" else sign

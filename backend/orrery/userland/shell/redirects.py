@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable
 
+from orrery.machinery.digits import is_decimal
 from orrery.userland.shell.expansion import Expansion
 from orrery.userland.shell.grammar import Redirect
 from orrery.userland.shell.inputs import Io, LineInput, Write
@@ -81,7 +82,7 @@ class Redirections:
             if problem := "File exists" if is_kept else scope.files.write(path, "", append=mode == ">>"):
                 raise self._problem("create", target, problem)
             channels[channel] = self._writer(path)
-        if mode == ">&" and not target.isdecimal() and target != "-":
+        if mode == ">&" and not is_decimal(target) and target != "-":
             channels[2] = channels[channel]
 
     async def _device(self, path: str) -> LineInput | Write | None:

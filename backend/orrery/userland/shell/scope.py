@@ -7,6 +7,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
+from orrery.machinery.digits import is_decimal
 from orrery.userland.files.interface import FileSystem
 from orrery.userland.shell.arithmetic import result_of
 from orrery.userland.shell.flow import ShellError
@@ -128,7 +129,7 @@ class ShellScope(ABC):
         return self.variables[name] if name in self.variables else self.special(name)
 
     def get(self, reference: str) -> str | None:
-        if reference.isdecimal() and len(reference) < 10:
+        if is_decimal(reference) and len(reference) < 10:
             return next(iter([self.name, *self.arguments][int(reference):]), None)
         if reference in ("?", "#", "$", "!", "-", "PWD", "RANDOM"):
             return self.special(reference)

@@ -9,6 +9,7 @@ from html import escape
 from urllib.parse import quote
 
 from orrery.kernel import MILLISECOND
+from orrery.machinery.digits import is_decimal
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.interpreter import Shell
@@ -53,7 +54,7 @@ async def _serve(shell: Shell, server: WebServer, address: str, folder: str, io:
     """Answers at a port with the files of a folder; if it ``waits``, only until it is stopped."""
     context, root = shell.context, shell.path(folder).rstrip("/")
     host, _, port = address.rpartition(":")
-    if not port.isdecimal() or not 0 < int(port) < 65536:
+    if not is_decimal(port) or not 0 < int(port) < 65536:
         raise UsageError(f"bad port '{port}'")
     await shell.settle()
     if int(port) in context.sites or int(port) in dict(context.open_ports()):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from orrery.machinery.digits import is_decimal
 from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.lookup import Toolbox
@@ -29,7 +30,7 @@ TOOLS: Mapping[str, Tool] = {
 async def _open_device(shell: Shell, path: str) -> LineInput | None:
     """/dev/tcp/HOST/PORT is bash's way to check a port: the connection is opened, but carries no data."""
     host, _, port = path.removeprefix("/dev/tcp/").partition("/")
-    if host and port.isdecimal() and shell.dialect != "dash" and runs_in(shell.context.image, "bash"):
+    if host and is_decimal(port) and shell.dialect != "dash" and runs_in(shell.context.image, "bash"):
         if problem := await why_not_connected(shell, host, port):
             raise OSError(problem)
         return LineInput()

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from orrery.kernel import MILLISECOND, MINUTE, SECOND, localized
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import NODES, PODS, SERVICES
 from orrery.records.base import DisplayText, Words
@@ -61,7 +62,7 @@ def _story(run: PictureRun, subject: str) -> Story | None:
     kind, _, number = subject.partition(":")
     if kind != "flow":
         return run.projections.why_at(run.kernel.now_ns).about(subject)
-    if not (number.isascii() and number.isdigit() and len(number) < 18):
+    if not (is_decimal(number) and len(number) < 18):
         return None
     return flow_story(run.projections.causal.log, run.history, int(number), run.kernel.now_ns)
 

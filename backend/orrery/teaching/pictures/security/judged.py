@@ -14,6 +14,7 @@ from orrery.apiserver.access_config import AccessConfig
 from orrery.apiserver.events import RequestAudited, RequestAuthorized, Verdict
 from orrery.apiserver.identity import ACCOUNT_PREFIX, ANONYMOUS, AUTHENTICATED, NODE_PREFIX, User, account_groups
 from orrery.kernel import MessageSent, TraceEvent, localized
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.portable import http_phrase
 from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.records.figures import Arrow, Border, Box, Graph, Line
@@ -115,7 +116,7 @@ def _document(body: object) -> dict[str, Any]:
 def judged_requests(run: PictureRun, asked: Asked, fits: Filter = bool) -> list[JudgedRequest]:
     """Those of the subjects "request:EVENT"; without any, the last one that fits, if possible of a person."""
     recent = {event.id: event for event in run.projections.recent.of(RequestAuthorized)}
-    numbers = [int(name) for name in asked.all("request")[:MOST_ROWS] if name.isdecimal()]
+    numbers = [int(name) for name in asked.all("request")[:MOST_ROWS] if is_decimal(name)]
     wanted = [recent.get(number) or run.history.event(number) for number in numbers]
     events = [event for event in wanted if isinstance(event, RequestAuthorized)]
     if asked.all("request") and not events:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from orrery.machinery import quantity
 from orrery.machinery.apply.client_apply import with_last_applied
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS
 from orrery.terminal.kubectl import dryrun, manifests
@@ -74,10 +75,10 @@ def _autoscaler(kubectl: Kubectl, item: Found) -> Document:
 def _target(name: str, value: str, unit: str) -> Document:
     """``50%`` of the requests, or an amount for each Pod; a bare number has the usual unit."""
     if value.endswith("%"):
-        if not value[:-1].isdecimal() or int(value[:-1]) < 1:
+        if not is_decimal(value[:-1]) or int(value[:-1]) < 1:
             raise error(f"invalid {name} utilization value: {value}")
         return {"averageUtilization": int(value[:-1]), "type": "Utilization"}
-    amount = f"{value}{unit}" if value.isdecimal() else value
+    amount = f"{value}{unit}" if is_decimal(value) else value
     if not quantity.is_valid(amount):
         raise error(f"invalid {name} value: {value}")
     return {"averageValue": quantity.canonical(amount), "type": "AverageValue"}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import INGRESSES
 from orrery.terminal.kubectl.errors import Failure
@@ -57,7 +58,7 @@ def _annotation(text: str) -> tuple[str, str]:
 
 def _backend(text: str) -> Document:
     name, _, port = text.partition(":")
-    return {"service": {"name": name, "port": {"number": int(port)} if port.isdecimal() else {"name": port}}}
+    return {"service": {"name": name, "port": {"number": int(port)} if is_decimal(port) else {"name": port}}}
 
 
 def _rules(rules: list[str]) -> list[Document]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document, dig, labels_of
 from orrery.machinery.resources import SERVICES
 from orrery.terminal.kubectl import dryrun, manifests
@@ -37,7 +38,7 @@ def _service(kubectl: Kubectl, item: Found) -> Document:
             del ports[0]["name"]
     else:
         target = flags["target-port"]
-        changes = {"protocol": flags["protocol"], "targetPort": int(target) if target.isdecimal() else target}
+        changes = {"protocol": flags["protocol"], "targetPort": int(target) if is_decimal(target) else target}
         ports = [port | {key: value for key, value in changes.items() if value} for port in _own_ports(item)]
     if not ports:
         raise error("couldn't find port via --port flag or introspection")
@@ -76,12 +77,12 @@ def _selector(kubectl: Kubectl, item: Found) -> dict[str, str]:
 
 def _port(kubectl: Kubectl, text: str, number: int) -> Document:
     flags = kubectl.flags
-    if not text.isdecimal():
+    if not is_decimal(text):
         raise error(f'strconv.Atoi: parsing "{text}": invalid syntax')
     target = flags["target-port"] or text
     return {
         "name": f"port-{number}", "port": int(text), "protocol": flags["protocol"] or "TCP",
-        "targetPort": int(target) if target.isdecimal() else target,
+        "targetPort": int(target) if is_decimal(target) else target,
     }
 
 

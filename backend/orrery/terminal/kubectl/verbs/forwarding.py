@@ -9,6 +9,7 @@ from urllib.parse import urlencode
 
 from orrery.client.api import JSON
 from orrery.kernel import SECOND, Call, End, Host, RpcError, sleep
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.encoding.go_json import compact_json
 from orrery.machinery.encoding.streams import CLOSE, ERROR, STDIN
@@ -139,9 +140,9 @@ def _ports(text: str, pod: Document, service: Document | None) -> tuple[int, int
         number, remote = found[0]["port"], str(found[0].get("targetPort") or found[0]["port"])
     declared = (each for container in pod["spec"]["containers"] for each in container.get("ports") or ())
     remote = next((str(each["containerPort"]) for each in declared if each.get("name") == remote), remote)
-    if not remote.isdecimal():
+    if not is_decimal(remote):
         raise error(f"Pod '{name_of(pod)}' does not have a named port '{remote}'")
-    if not all(each.isdecimal() and len(each) < 6 and int(each) < 1 << 16 for each in (local or "0", remote)):
+    if not all(is_decimal(each) and len(each) < 6 and int(each) < 1 << 16 for each in (local or "0", remote)):
         raise error(f"error parsing port '{text}'")
     return int(local or 0) if colon else number or int(remote), int(remote)
 
@@ -167,7 +168,7 @@ async def _exchange(kubectl: Kubectl, pod: Document, port: int, request: str) ->
             text += received["data"] if received["channel"] == STDIN else ""
     head, _, body = text.partition("\r\n\r\n")
     status, *fields = head.split("\r\n")
-    if not status.startswith("HTTP/1.1 ") or not status[9:12].isdecimal():
+    if not status.startswith("HTTP/1.1 ") or not is_decimal(status[9:12]):
         return None
     pairs = (field.partition(": ") for field in fields if not field.startswith("Connection:"))
     return ApiResponse(int(status[9:12]), body, {name.lower(): value for name, _, value in pairs})

@@ -8,6 +8,7 @@ from collections.abc import Callable
 
 from orrery.machinery import selectors
 from orrery.machinery.apply.client_apply import with_last_applied
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.encoding import byte_text
 from orrery.machinery.objects import Document
 from orrery.machinery.priorities import PREEMPT_LOWER
@@ -203,7 +204,7 @@ def _budget(kubectl: Kubectl, name: str) -> Document:
         selector = selectors.to_object(selectors.parse_label_selector(flags["selector"]))
     except ValueError as problem:
         raise Failure(f"error: {problem}") from None
-    spec = {field: int(share) if share.isascii() and share.isdecimal() else share, "selector": selector}
+    spec = {field: int(share) if is_decimal(share) else share, "selector": selector}
     return {
         "apiVersion": PODDISRUPTIONBUDGETS.api_version, "kind": "PodDisruptionBudget", "metadata": {"name": name},
         "spec": spec,
@@ -250,14 +251,14 @@ def _service(kind: str) -> Make:
 
 def _tcp(text: str) -> Document:
     port, colon, target = text.partition(":")
-    if not port.isdecimal() or int(port) > MAX_PORT:
-        why = "value out of range" if port.isdecimal() else "invalid syntax"
+    if not is_decimal(port) or int(port) > MAX_PORT:
+        why = "value out of range" if is_decimal(port) else "invalid syntax"
         raise error(f'strconv.ParseUint: parsing "{port}": {why}')
     number, target = int(port), target.partition(":")[0]
-    problems = names.port_name(target) if colon and not target.isdecimal() else []
+    problems = names.port_name(target) if colon and not is_decimal(target) else []
     if problems:
         raise error(",".join(problems))
-    aim: int | str = (int(target) if target.isdecimal() else target) if colon else number
+    aim: int | str = (int(target) if is_decimal(target) else target) if colon else number
     return {"name": text.replace(":", "-"), "port": number, "protocol": "TCP", "targetPort": aim}
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from orrery.machinery.digits import is_decimal
 from orrery.userland.files.identity import FilePermissions
 from orrery.userland.files.interface import MISSING
 from orrery.userland.files.users import GROUP, PASSWD, Account, account, accounts, groups, identity
@@ -74,7 +75,7 @@ async def _run_as(call: ToolCall, who: Account, command: list[str]) -> None:
 
 
 def _is_number(text: str) -> bool:
-    return text.isascii() and text.isdecimal() and len(text) <= 10
+    return is_decimal(text) and len(text) <= 10
 
 
 def _group(call: ToolCall, name: str) -> int | None:

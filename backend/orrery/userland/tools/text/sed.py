@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from orrery.machinery.digits import is_decimal
 from orrery.machinery.expressions.automaton import Pattern
 from orrery.userland.options import UsageError
 from orrery.userland.regular import BRACKETS, CONTROLS, compile_pattern
@@ -169,7 +170,7 @@ class _Editing:
         if last is None or not (was_open or await self._is_at(command.first)):
             return last is None and await self._is_at(command.first)
         command.begun = command.begun or self._number
-        if isinstance(last, str) and last.lstrip("+").isdecimal():
+        if isinstance(last, str) and is_decimal(last.lstrip("+")):
             end = int(last) + command.begun * (last[0] == "+")
             command.begun *= self._number < end
             return self._number <= end or not was_open
