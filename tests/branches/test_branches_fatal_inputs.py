@@ -29,7 +29,6 @@ RETURNED = "an action crashed the run"
 # The namespace says how.
 SITECUSTOMIZE = """
 import os
-from orrery.kernel import LogLine
 from orrery.kernel.inbox import Inbox
 
 def fatal_take(inbox, kind, payload, take=Inbox.take):
@@ -37,7 +36,7 @@ def fatal_take(inbox, kind, payload, take=Inbox.take):
     if kind == "scale" and payload["name"] == "fatal":
         kernel.call_at(kernel.now_ns + payload["replicas"] * 1_000_000_000, {
             "exit": lambda: os._exit(1),
-            "trace": lambda: kernel.trace.emit(LogLine(level="info", text=1 << 64)),
+            "digest": lambda: setattr(kernel.trace, "digest", None),  # it is called between two frames
             "raise": lambda: 1 / 0,
         }[payload["namespace"]])
     return result
@@ -192,7 +191,7 @@ def serve(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None
 
 
 @pytest.mark.parametrize(("how", "after_s"), [
-    pytest.param("trace", 0, marks=pytest.mark.integration), pytest.param("exit", 2, marks=pytest.mark.long),
+    pytest.param("digest", 0, marks=pytest.mark.integration), pytest.param("exit", 2, marks=pytest.mark.long),
 ])
 def test_inputs_of_a_pause_that_crash_the_run_are_left_out(serve, caplog, how: str, after_s: int) -> None:
     async def act(main: Branch) -> None:
@@ -210,7 +209,7 @@ def test_they_are_left_out_after_a_restart_of_the_server(serve) -> None:
         await post(main, "/control", action="play")
         await expect_return(main)
 
-    serve(lambda main: queue_inputs(main, "trace", 2))
+    serve(lambda main: queue_inputs(main, "digest", 2))
     serve(play)
 
 
