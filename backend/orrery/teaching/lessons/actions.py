@@ -114,6 +114,7 @@ def _type(run: SceneRun, action: LessonAction) -> None:
     run.notes["is_over"] = lambda: not screen.busy
     observer.last = lambda: {
         "ok": not screen.busy and run.terminal.status(screen.session) == 0, "output": screen.text, "line": screen.line,
+        "changed": False,
     }
 
 
@@ -129,7 +130,7 @@ def _request(run: SceneRun, action: LessonAction) -> None:
     run.notes["is_over"] = lambda: bool(results)
     observer.last = lambda: {
         "ok": bool(results) and all(result.verb != "failed" for result in results),
-        "output": "\n".join(result.message for result in results if result.message), "line": "",
+        "output": "\n".join(result.message for result in results if result.message), "line": "", "changed": False,
     }
 
 
