@@ -95,7 +95,7 @@ def test_a_replay_whose_process_ends_is_repeated_once(monkeypatch, failures, poi
         return os._exit(1) if len(Path("tries").read_text()) <= failures else GRADES[WHOLE]
 
     monkeypatch.setattr("orrery.cli.grade_replays.grade", ends_at_first)
-    monkeypatch.setattr("orrery.cli.grade_replays.ProcessPoolExecutor", lambda *_, **__: Broken())
+    monkeypatch.setattr("orrery.cli.grade_replays.worker_pool", lambda _: Broken())
     assert orrery(["grade", write("ann", WHOLE), "--lesson", "scale.yaml"]) == failures - 1
     assert rows("grades.csv")[1][2] == points
 
