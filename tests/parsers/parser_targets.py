@@ -27,7 +27,9 @@ from orrery.machinery.kinds.pods import PODS
 from orrery.node.traffic.pages import page
 from orrery.run import documents, script
 from orrery.userland.http import Request
+from orrery.userland.shell.builtins import BUILTINS
 from orrery.userland.shell.inputs import Io, LineInput
+from orrery.userland.tools.table import TOOLBOX
 from orrery.userland.tools.text.awk.grammar import FUNCTIONS as AWK_FUNCTIONS
 from orrery.userland.tools.text.jq.functions import DEFINED, FUNCTIONS
 
@@ -46,6 +48,13 @@ def found(pattern: str, *globs: str) -> list[str]:
     examples = sorted({each for text in texts for each in re.findall(pattern, text, re.MULTILINE) if each})
     assert examples, f"{globs} no longer contain examples that match {pattern}"
     return examples
+
+
+def strings(*globs: str) -> list[str]:
+    """Returns the string constants of these Python files."""
+    trees = (ast.parse(path.read_text()) for glob in globs for path in sorted(ROOT.glob(glob)))
+    constants = (node.value for tree in trees for node in ast.walk(tree) if isinstance(node, ast.Constant))
+    return sorted({each for each in constants if isinstance(each, str)})
 
 
 def as_read(text: str) -> str:
@@ -80,6 +89,12 @@ def run_command(image: str, words: Sequence[str]) -> str:
     if errors:
         raise errors[0]
     return "".join(printed)
+
+
+def shell_examples() -> list[str]:
+    texts = strings("tests/node/test_node_shell*.py", "tests/userland/test_*.py")
+    scripts = [text for text in texts if " " in text and text.split(" ")[0] in (*BUILTINS, *TOOLBOX.table)]
+    return [*found(r"^(?:bash: |busybox: )?([^#\n].*)", LINES), *scripts]
 
 
 def shell(text: str) -> str:
@@ -154,10 +169,7 @@ def amount(text: str) -> object:
 
 
 def nginx_examples() -> list[str]:
-    files = ("tests/images/test_images_web_servers.py", "tests/node/*.py", "backend/orrery/images/apps/nginx/*.py")
-    nodes = (node for glob in files for path in sorted(ROOT.glob(glob)) if "server {" in (text := path.read_text())
-             for node in ast.walk(ast.parse(text)))
-    texts = [node.value for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str)]
+    texts = strings("tests/images/*web_servers.py", "backend/orrery/images/apps/nginx/*.py")
     directives = [text for text in texts if re.fullmatch(r"(?s)\s*[a-z_]+ .*;[\s}]*", text) and "'" not in text]
     sites = [text if re.search(r"(server|http) \{", text) else f"server {{ {text} }}" for text in directives]
     return [site.replace("server hello;", "server 10.0.0.9:80;") for site in sites]  # the lab has no DNS server
@@ -205,7 +217,7 @@ def script_examples() -> list[str]:
 
 
 TARGETS = {
-    "shell": Target(lambda: found(r"^(?:bash: |busybox: )?([^#\n].*)", LINES), shell),
+    "shell": Target(shell_examples, shell),
     "jq": Target(jq_examples, lambda text: run_command("debian", ["jq", "--", text, "pods.json"])),
     "awk": Target(awk_examples, lambda text: run_command("debian", ["awk", "--", text, "pods.txt"])),
     "jsonpath": Target(
