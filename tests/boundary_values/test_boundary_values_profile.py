@@ -8,7 +8,7 @@ from samples import one_in
 
 from orrery.boundary_values import page, profile
 from orrery.boundary_values.drawing import random_entries
-from orrery.boundary_values.entries import FaultEntry, FieldEntry, FormEntry, apply
+from orrery.boundary_values.entries import CommandEntry, FaultEntry, FieldEntry, FormEntry, apply
 from orrery.boundary_values.fields import sample, sample_names
 from orrery.boundary_values.world import config_of
 from orrery.cli.application import run
@@ -25,6 +25,28 @@ HUGE_MEMORY = FormEntry("run-custom", "", "cluster", 4, "99999999T")
 def test_a_seed_finds_no_error(seed, capsys):
     assert run(["chaos", "--profile", "values", "--members", "1", "--first", str(seed), "--seeds", "1"]) == 0
     assert "values accepted" in capsys.readouterr().out
+
+
+def test_the_values_that_have_caused_errors_cause_none():
+    digits = "9" * 5_000
+    cost = (4, "spec", "template", "metadata", "annotations", "controller.kubernetes.io/pod-deletion-cost")
+    accepted = [
+        HUGE_MEMORY, FormEntry("run-custom", "", "cluster", 3, "9" * 40),
+        FieldEntry("probes", (0, "spec", "terminationGracePeriodSeconds"), 2**63 - 1),
+        FieldEntry("access", (6, "lastTimestamp"), "9999-12-31T23:59:59-23:59"),  # its curl outlives the machine
+    ]
+    refused = [
+        FieldEntry("addresses", (4, "spec", "cidrs", 0), f"{digits}.30.0.0/24"), FieldEntry("web", cost, digits),
+        CommandEntry(f"ssh cp-1 etcdctl lease grant {'9' * 40}"),
+        CommandEntry(f"ssh cp-1 etcdctl lease revoke {digits}"),
+        CommandEntry(f"ssh cp-1 etcdctl put a b --lease={'9' * 40}"),
+        FormEntry("label", "", "host/worker-3", 0, "a" * 301),
+        FaultEntry("/fault", {"fault": "crash-host", "host": "a" * 5_000}),
+        FaultEntry("/chaos", {"on": True, "seed": -1}),
+    ]
+    outcome = profile.run(1, 1, [*accepted, *refused])
+    assert not outcome.broken
+    assert outcome.facts == {"values accepted": len(accepted), "values refused": len(refused)}
 
 
 def test_every_sample_is_valid_and_every_form_and_fault_is_drawn():

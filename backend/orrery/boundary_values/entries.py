@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from orrery.boundary_values.fields import NAME, Document, FieldPath, sample, set_field
-from orrery.boundary_values.page import Page
+from orrery.boundary_values.page import SimulatedPage
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,7 +17,7 @@ class FieldEntry:
     value: object
     is_edit: bool = False
 
-    def enter(self, page: Page, name: str) -> bool:
+    def enter(self, page: SimulatedPage, name: str) -> bool:
         """Returns whether the changed object is accepted. If it is not, the rest of a new sample is left out."""
         documents = sample(self.sample)
         set_field(documents, self.path, self.value)
@@ -41,7 +41,7 @@ class FormEntry:
     pick: int
     value: str
 
-    def enter(self, page: Page, name: str) -> bool:
+    def enter(self, page: SimulatedPage, name: str) -> bool:
         """Returns whether the action's command succeeds."""
         address = self.of.replace(NAME, name)
         groups = page.get("/actions", of=address) or []
@@ -62,7 +62,7 @@ class FaultEntry:
     path: str
     body: dict[str, Any]
 
-    def enter(self, page: Page, name: str) -> bool:
+    def enter(self, page: SimulatedPage, name: str) -> bool:
         """Returns whether the request is accepted."""
         return page.post(self.path, self.body) is not None
 
@@ -73,7 +73,7 @@ class CommandEntry:
 
     line: str
 
-    def enter(self, page: Page, name: str) -> bool:
+    def enter(self, page: SimulatedPage, name: str) -> bool:
         """Returns whether the command succeeds."""
         return page.type(self.line.replace(NAME, name)) == 0
 
@@ -81,7 +81,7 @@ class CommandEntry:
 Entry = FieldEntry | FormEntry | CommandEntry | FaultEntry
 
 
-def apply(page: Page, documents: list[Document], name: str) -> bool:
+def apply(page: SimulatedPage, documents: list[Document], name: str) -> bool:
     """Applies objects under a name, and returns whether the last one is accepted."""
     if not documents:
         return True

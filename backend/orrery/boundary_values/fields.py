@@ -26,7 +26,7 @@ _RESOURCE_NAMES = ("cpu", "memory", "ephemeral-storage", "storage", "hugepages-2
 
 
 @dataclass(frozen=True, slots=True)
-class Field:
+class SampleField:
     """A place in a sample, and the values to try there. `path` begins with the number of the document. `name`, such as
     "Probe.periodSeconds", is the same wherever that type is used. `added`: how many objects on the path the sample
     lacks."""
@@ -53,9 +53,9 @@ def sample_commands() -> list[str]:
 
 
 @cache
-def all_fields() -> dict[str, list[Field]]:
+def all_fields() -> dict[str, list[SampleField]]:
     """Returns the fields of all samples, grouped by their names."""
-    found: dict[str, list[Field]] = {}
+    found: dict[str, list[SampleField]] = {}
     for name in sample_names():
         for number, document in enumerate(sample(name)):
             schema = schema_for(document["apiVersion"], document["kind"])
@@ -76,15 +76,17 @@ def set_field(documents: list[Document], path: FieldPath, value: object) -> None
     _put(place, path[-1], value)
 
 
-def _fields(sample: str, name: str, path: FieldPath, value: Any, schema: Schema | None, added: int) -> Iterator[Field]:
+def _fields(
+    sample: str, name: str, path: FieldPath, value: Any, schema: Schema | None, added: int
+) -> Iterator[SampleField]:
     """Yields the fields at and below a path. `value` is None where the sample has nothing."""
     kind = type_name(schema) or _TYPES.get(type(value), "")
     if kind in _BY_TYPE:
-        yield Field(name, sample, path, _BY_TYPE[kind], added)
+        yield SampleField(name, sample, path, _BY_TYPE[kind], added)
     elif kind in ("string", "byte"):
-        yield Field(name, sample, path, values.TEXTS, added, is_text=True)
+        yield SampleField(name, sample, path, values.TEXTS, added, is_text=True)
         if numbers := tuple(values.like(value or "")):
-            yield Field(f"{name} in {sample}", sample, path, numbers, added)
+            yield SampleField(f"{name} in {sample}", sample, path, numbers, added)
     elif kind == "array":
         for number, item in enumerate(value or [None]):
             yield from _fields(sample, name, (*path, number), item, inner_schema(schema, number), added)

@@ -28,7 +28,7 @@ LONGEST_REFUSAL = 600
 _PACKAGE = Path(__file__).parents[1]
 
 
-class Page:
+class SimulatedPage:
     """Sends requests to a run and advances its clock. `broken` has each kind of error once."""
 
     def __init__(self, seed: int, config: ClusterConfig, begin_step: Callable[[], object]) -> None:
@@ -115,7 +115,7 @@ class Page:
 class _LoggedErrors(logging.Handler):
     """Notes the errors that a run survives and only logs: those of projections and routes."""
 
-    def __init__(self, page: Page) -> None:
+    def __init__(self, page: SimulatedPage) -> None:
         super().__init__(logging.ERROR)
         self._page = page
 
@@ -125,14 +125,14 @@ class _LoggedErrors(logging.Handler):
 
 
 @contextmanager
-def open_page(seed: int, config: ClusterConfig) -> Iterator[Page]:
+def open_page(seed: int, config: ClusterConfig) -> Iterator[SimulatedPage]:
     """Yields the page of a new run. An error that would end the run's process ends the block, and is noted."""
     log = logging.getLogger("orrery")
     collect_rarely()
     ignore_ended_clusters()
     gc.collect()  # frees the cluster of the last seed
     with raising_limits(MOST_CPU_S, MOST_BYTES) as begin_step:
-        page = Page(seed, config, begin_step)
+        page = SimulatedPage(seed, config, begin_step)
         log.addHandler(handler := _LoggedErrors(page))
         try:
             yield page

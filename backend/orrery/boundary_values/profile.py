@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from orrery.boundary_values.drawing import random_entries
 from orrery.boundary_values.entries import CommandEntry, Entry, FaultEntry, FieldEntry, FormEntry
 from orrery.boundary_values.page import open_page
-from orrery.boundary_values.world import World, config_of
+from orrery.boundary_values.world import ValuesWorld, config_of
 from orrery.simtest.outcome import SeedOutcome
 from orrery.simtest.script import shrink
 
@@ -21,7 +21,7 @@ def run(seed: int, members: int = 3, entries: Sequence[Entry] | None = None) -> 
     """Runs one seed, with its own random entries or with the given ones. `members`: control planes."""
     entries = random_entries(seed) if entries is None else entries
     with open_page(seed, config_of(members)) as page:
-        world = World(page, entries)
+        world = ValuesWorld(page, entries)
         world.live()
     entered = Counter(_KINDS[type(each)] for each in entries)
     return SeedOutcome(seed, tuple(page.broken.values()), entered, world.verdicts)

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable
 
-from orrery.boundary_values.page import Json, Page
+from orrery.boundary_values.page import Json, SimulatedPage
 from orrery.records.frames import Record
 
 SEQUENCE_EVERY = 10  # flows; a sequence is slow to make, and shows few values
 
 
-def ask_why(page: Page, rows: Iterable[Json]) -> None:
+def ask_why(page: SimulatedPage, rows: Iterable[Json]) -> None:
     """Asks *Why?* about each object, machine and outage."""
     for row in rows:
         page.get("/story/why", subject=f"pod:{row['uid']}" if row["resource"] == "pods" else f"object:{row['id']}")
@@ -16,7 +16,7 @@ def ask_why(page: Page, rows: Iterable[Json]) -> None:
         page.get("/story/why", subject=record.id.replace("/", ":"))
 
 
-def open_views(page: Page, rows: Iterable[Json]) -> None:
+def open_views(page: SimulatedPage, rows: Iterable[Json]) -> None:
     """Opens the stories of all flows, the pictures, the charts, and each object's panel, menu, history and logs."""
     flows = [record.id.rpartition("/")[2] for record in _records(page, "flow")]
     for flow in flows:
@@ -33,12 +33,12 @@ def open_views(page: Page, rows: Iterable[Json]) -> None:
             page.get(path, resource=row["resource"], namespace=row["namespace"], name=row["name"])
 
 
-def use_kubectl(page: Page, rows: Iterable[Json]) -> None:
+def use_kubectl(page: SimulatedPage, rows: Iterable[Json]) -> None:
     """Lists and describes the kinds of these objects in the terminal."""
     kinds = ",".join(dict.fromkeys(["nodes", *(row["resource"] for row in rows)]))
     for line in (f"get {kinds},events -A -o wide", f"describe {kinds} -A", "top pods -A", "top nodes"):
         page.type(f"kubectl {line} > /dev/null")
 
 
-def _records(page: Page, *types: str) -> list[Record]:
+def _records(page: SimulatedPage, *types: str) -> list[Record]:
     return [each for each in page.run.store.records.values() if each.type in types]

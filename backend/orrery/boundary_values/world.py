@@ -6,14 +6,14 @@ from collections.abc import Sequence
 from orrery.boundary_values import views
 from orrery.boundary_values.entries import CommandEntry, Entry, FaultEntry, FieldEntry, FormEntry, apply
 from orrery.boundary_values.fields import sample
-from orrery.boundary_values.page import Json, Page
+from orrery.boundary_values.page import Json, SimulatedPage
 from orrery.cluster import ClusterConfig, parse
 from orrery.images.addons import documents
 
 CRASHED, STEADY, SPARE = "worker-1", "worker-2", "worker-3"  # entries start on the first, add-ons on the second
 LAST = "last"  # the name of the sample that commands and faults use
 ADDONS = ("storage", "metrics-server", "ingress-nginx")
-POD_BUDGET = 120  # a workload with two billion replicas stops here
+BUDGET = "{pods: 120, objects: 1200}"  # a workload with two billion replicas stops here
 
 
 def config_of(control_planes: int) -> ClusterConfig:
@@ -22,7 +22,7 @@ def config_of(control_planes: int) -> ClusterConfig:
         apiVersion: orrery.dev/v1
         kind: Cluster
         controlPlanes: {control_planes}
-        budget: {{pods: {POD_BUDGET}}}
+        budget: {BUDGET}
         workers:
           - {{name: {CRASHED}, {size}, labels: {{rank: "1"}}}}
           - {{name: {STEADY}, {size}, labels: {{rank: "2"}}}}
@@ -30,10 +30,10 @@ def config_of(control_planes: int) -> ClusterConfig:
     """)
 
 
-class World:
+class ValuesWorld:
     """`verdicts` counts the entries that were accepted and refused."""
 
-    def __init__(self, page: Page, entries: Sequence[Entry]) -> None:
+    def __init__(self, page: SimulatedPage, entries: Sequence[Entry]) -> None:
         self._page = page
         self._entries = {f"v{number}": entry for number, entry in enumerate(entries)}
         self._own: set[str] = set()  # the cluster's own objects

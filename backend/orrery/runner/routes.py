@@ -34,7 +34,7 @@ LARGEST = 2**63 - 1
 log = logging.getLogger("orrery.run")
 
 
-class Signature(NamedTuple):
+class HandlerSignature(NamedTuple):
     """`parameters` has the type and default of each path and query parameter, and `body` the body's name and model."""
 
     parameters: dict[str, tuple[Any, Any]]
@@ -119,7 +119,7 @@ class Routes:
         return add
 
 
-def signature_of(function: Callable[..., Any], provided: tuple[type, ...]) -> Signature:
+def signature_of(function: Callable[..., Any], provided: tuple[type, ...]) -> HandlerSignature:
     """Returns what a client sends to a handler. Arguments of the `provided` types do not come from the client."""
     hints = get_type_hints(function, include_extras=True)
     parameters = {}
@@ -130,11 +130,11 @@ def signature_of(function: Callable[..., Any], provided: tuple[type, ...]) -> Si
             body = (name, hint)
         elif hint not in provided:
             parameters[name] = (hint, ... if parameter.default is parameter.empty else parameter.default)
-    return Signature(parameters, body)
+    return HandlerSignature(parameters, body)
 
 
 def parameters_model(parameters: dict[str, Any]) -> type[BaseModel]:
-    """Returns the model that validates the parameters of a `Signature`."""
+    """Returns the model that validates the parameters of a `HandlerSignature`."""
     return create_model("Parameters", __config__=ConfigDict(protected_namespaces=()), **parameters)
 
 

@@ -76,7 +76,7 @@ def _size_remark(text: str) -> str:
     if quantity.milli(text) == 1000:
         return localized(
             "{text} means 1 byte. If you meant more, add a unit, as in {usual}.",
-            "단위가 없으면 1바이트입니다. 더 큰 값이라면 {usual}처럼 단위를 붙이세요.", text=text, usual=usual,
+            "단위가 없는 {text}(은/는) 1바이트입니다. 더 큰 값이라면 {usual}처럼 단위를 붙이세요.", text=text, usual=usual,
         )
     return localized(
         "{text} means {text} bytes. If you meant more, add a unit, as in {usual}.",
@@ -90,7 +90,7 @@ def _cpu_remark(text: str) -> str:
         return ""
     return localized(
         "{text} means {count} whole CPUs. For thousandths of a CPU, enter {number}m.",
-        "이 값은 CPU {count}개를 뜻합니다. 1000분의 1 단위라면 {number}m으로 입력하세요.",
+        "{text}(은/는) CPU {count}개를 뜻합니다. 1000분의 1 단위라면 {number}m으로 입력하세요.",
         text=text, count=f"{quantity.units(text):,}", number=written[1],
     )
 
