@@ -22,6 +22,8 @@ MAY_USE_REAL_TIME = (
     "apiserver/apiserver_bridge.py", "support/etcd_pair.py", "support/etcd_sides.py", "support/side_by_side.py",
     # It makes pictures, and tests nothing.
     "browser/manual_pictures.py",
+    # `make fuzz` runs for a number of seconds; the tests give it a number of inputs instead.
+    "parsers/parser_harness.py",
 )
 
 

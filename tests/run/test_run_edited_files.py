@@ -39,3 +39,8 @@ def test_a_value_that_the_cluster_cannot_use_is_refused(path: str, value: object
 @pytest.mark.parametrize("path", sorted(EXAMPLES.glob("*.yaml")), ids=lambda path: path.stem)
 def test_the_run_of_every_example_cluster_is_accepted(path: Path) -> None:
     assert read_run(to_text(new_run(1, load(path), 0))).cluster().node_names == load(path).node_names
+
+
+def test_the_keys_inside_a_setting_of_the_kubelet_are_free() -> None:
+    config = default_config().replace(kubelet={"system_reserved": {"memory": "1Gi"}})
+    assert read_run(to_text(new_run(1, config, 0))).cluster() == config

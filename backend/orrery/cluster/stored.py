@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator, Mapping
 from ipaddress import IPv4Network, IPv6Network
 from typing import Any
 
-from orrery.cluster import kubelets, scheduling
+from orrery.cluster import scheduling
 from orrery.cluster.config import NODE_MASK, ClusterConfig
 from orrery.cluster.document import ConfigError, Field
 from orrery.cluster.load import checked
@@ -44,13 +44,14 @@ def _not_empty(field: Field) -> None:
         raise field.error("must not be empty")
 
 
-def _kubelet_setting(field: Field) -> None:
-    usual: Any = KubeletConfig(node_name="", pod_cidr="")
-    for name in field.path.partition("kubelet.")[2].split("."):
-        if not hasattr(usual, name) or callable(usual := getattr(usual, name)):
-            raise field.error("is not a setting of the kubelet")
-    if isinstance(usual, int | float) and not isinstance(field.value, int | float | None):
-        raise field.error(f"must be a value such as {usual}")
+def _kubelet_settings(settings: Field) -> None:
+    for key, field in settings.value.items():
+        usual: Any = KubeletConfig(node_name="", pod_cidr="")
+        for name in key.split("."):
+            if not hasattr(usual, name) or callable(usual := getattr(usual, name)):
+                raise field.error("is not a setting of the kubelet")
+        if isinstance(usual, int | float) and not isinstance(field.value, int | float | None):
+            raise field.error(f"must be a value such as {usual}")
 
 
 # By the pattern of a path. A check raises ValueError.
@@ -60,7 +61,7 @@ _CHECKS: Mapping[str, Callable[[Field], object]] = {
     r"(\w+\[\d+]|load_balancer|client|registry|cloud\.host)\.ip": Field.ip,
     r"workers\[\d+]\.(cpu|memory|storage)": lambda field: quantity.nano(field.value),
     r"workers\[\d+]\.runtime": lambda field: field.choice(*RUNTIMES),
-    r"(workers\[\d+]\.)?kubelet\.[^\[]*": _kubelet_setting,
+    r"(workers\[\d+]\.)?kubelet": _kubelet_settings,
     r"kubernetes_version": _matching(r"(?a)\w[\w.+-]{0,127}", "v1.37.0"),
     r"pod_subnet": lambda field: next(IPv4Network(field.value).subnets(new_prefix=NODE_MASK)),
     r"service_subnet": Field.subnet,
@@ -88,7 +89,7 @@ def check_stored(config: ClusterConfig, plain: Mapping[str, Any]) -> None:
             raise ConfigError(f"objects[{number}]: must have an apiVersion, a kind and a name")
     if config.scheduler is not None and not config.scheduler_plugins:  # reading a run must not execute plugins
         scheduling.checked_document(_StoredField.of(config.scheduler, "scheduler"))
-    kubelets.check_nodes(checked(config))
+    checked(config)
 
 
 def _fields(field: Field) -> Iterator[Field]:
