@@ -48,8 +48,9 @@ LEFT_OUT = {
     ),
     "it starts a process for each request": ("POST /api/explain", "POST /api/check", "GET /api/raft/losses"),
 }
-# These wait for the simulated API server, so they are tested before the routes that can break it.
-FIRST = [f"POST /api/{name}" for name in ("apply", "try", "request", "scale", "delete", "shop")]
+# The first of these prints all earlier inputs, which soon takes seconds. The others wait for the simulated API server,
+# so they come before the routes that can break it.
+FIRST = [f"POST /api/{name}" for name in ("record", "apply", "try", "request", "scale", "delete", "shop")]
 EXTREMES = (
     -1, 0, 2**31, 2**63 - 1, 2**63, 2**64, -2**63 - 1, 10**400, 1e308, 5e-324, float("nan"), float("inf"),
     "", " ", "\0", "a\nb", "\ud800", "٣", "²", "한글", "9" * 5000, "../..", "%", "{0}", "a/b/c/d", "*", "(",

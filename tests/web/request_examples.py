@@ -117,6 +117,7 @@ def examples_of(key: str, presenter: Member, student: Member) -> list[Example]:
         case "POST lesson/boot":
             return [sending(text=CLUSTER)]
         case "POST record":
+            flow()
             step = {"say": "Hello.", "t_ns": get("recording")["now_ns"], "view": "", "subject": ""}
             return [sending(title="Sample", from_ns=0, steps=[step])]
         case "POST exercise/help":
