@@ -107,6 +107,21 @@ def test_services_nodes_zones_and_the_cluster_have_their_actions(stage):
 
 
 @pytest.mark.long
+def test_a_form_explains_an_amount_and_keeps_a_text_that_is_too_long(stage):
+    clicks(stage, "cluster-menu", "menu-run-custom")
+    stage.part("field-memory").fill("512")
+    stage.expect(lambda: "512 means 512 bytes" in stage.shown("form-remark"))
+    stage.part("field-memory").fill("1\u00a0GB")
+    stage.expect(lambda: "enter 1G or 1Gi" in stage.shown("form-problem") and not stage.part("form-remark").count())
+    stage.part("field-name").fill("a" * 301)
+    stage.expect(lambda: stage.shown("form-problem") == "Name: enter at most 300 characters; this text has 301")
+    for name, value in (("name", "huge"), ("memory", "99999999T")):
+        stage.part(f"field-{name}").fill(value)
+    stage.expect(lambda: not stage.part("form-problem").count())
+    stage.part("click-confirm").click()
+    stage.advance_until("it waits", lambda: "99999999T of memory" in stage.narration())
+
+
 def test_errors_appear_at_the_click_and_a_form_keeps_its_values(stage):
     add_shop(stage)
     clicks(stage, "pod:cart", "menu-owner-scale", replicas="2; reboot")

@@ -38,7 +38,7 @@ export function cpuText(milli: number): string {
 }
 
 export function bytesText(bytes: number): string {
-  const units = ['B', 'Ki', 'Mi', 'Gi', 'Ti'];
+  const units = ['B', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
   let value = bytes;
   let unit = 0;
   while (value >= 1024 && unit < units.length - 1) {

@@ -25,11 +25,11 @@ def requests_of(pod: PodInfo) -> tuple[Pair, ...]:
 
 
 def amount_text(resource: str, amount: int) -> str:
-    """The amount as a Kubernetes quantity."""
+    """The amount as a Kubernetes quantity. Bytes get the shorter spelling: 100G, not 97656250Ki."""
     if resource == CPU:
         return quantity.format_milli(amount)
     if resource in _BYTES or resource.startswith("hugepages-"):
-        return quantity.format_bytes(amount)
+        return min(quantity.format_bytes(amount), quantity.format_units(amount), key=len)
     return str(amount)
 
 
