@@ -106,8 +106,9 @@ def test_services_nodes_zones_and_the_cluster_have_their_actions(stage):
     stage.part("run-begin").wait_for()
 
 
-@pytest.mark.long
 def test_a_form_explains_an_amount_and_keeps_a_text_that_is_too_long(stage):
+    stage.open()
+    stage.go("overview")
     clicks(stage, "cluster-menu", "menu-run-custom")
     stage.part("field-memory").fill("512")
     stage.expect(lambda: "512 means 512 bytes" in stage.shown("form-remark"))
@@ -122,6 +123,7 @@ def test_a_form_explains_an_amount_and_keeps_a_text_that_is_too_long(stage):
     stage.advance_until("it waits", lambda: "99999999T of memory" in stage.narration())
 
 
+@pytest.mark.long
 def test_errors_appear_at_the_click_and_a_form_keeps_its_values(stage):
     add_shop(stage)
     clicks(stage, "pod:cart", "menu-owner-scale", replicas="2; reboot")
