@@ -448,3 +448,10 @@ def test_yaml_has_no_anchors_for_parts_that_an_object_shares() -> None:
     labels = {"app": "web"}
     text = encode_body({"labels": labels, "selector": labels}, "application/yaml")
     assert text == b"labels:\n  app: web\nselector:\n  app: web\n"
+
+
+@pytest.mark.parametrize("text", [r'a: "\U00110000"', r'a: "\Uffffffff"', f"%YAML 1.{'9' * 5000}\n---\na: 1"],
+                         ids=lambda text: text[:15])
+def test_a_number_that_the_scanner_cannot_use_is_refused_with_its_line(text: str) -> None:
+    with pytest.raises(DocumentError, match="line 1: an escape or a number is out of range"):
+        locate_documents(text)

@@ -205,6 +205,14 @@ class _Loader(_Resolving, yaml.SafeLoader):
 
     ESCAPE_REPLACEMENTS = {**yaml.SafeLoader.ESCAPE_REPLACEMENTS, "'": "'"}  # type: ignore[misc]
 
+    def fetch_more_tokens(self) -> None:
+        """PyYAML passes the numbers in escapes and directives to `chr` and `int` without checking their size."""
+        try:
+            super().fetch_more_tokens()
+        except (ValueError, OverflowError):
+            mark = self.get_mark()
+            raise yaml.MarkedYAMLError(problem="an escape or a number is out of range", problem_mark=mark) from None
+
 
 class _CLoader(_Resolving, getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[misc]
     """libyaml's parser: many times as fast, with errors that say less."""
