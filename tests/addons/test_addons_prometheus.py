@@ -69,6 +69,7 @@ def test_extreme_queries_have_a_result(store: SeriesStore, query: str, value: fl
     ("topk(-Inf, hits)", "overflows int64"), ("rate(hits[" + "9" * 5000 + "m])", "not a valid duration"),
     ("rate(hits[300y])", "duration out of range"), ("٣", "unexpected"), ("#" * 60 + "\n@", "unexpected"),
     ("hits[1m] + 1", "expected type instant vector"), ('up{pod=~"a{9999999999}("}', "error parsing regexp"),
+    ('up{pod=~"' + "(a)" * 101 + '"}', "more than 100 groups"),
     ("label_join(" * 30 + "up" + ', "pod", "", "pod", "pod")' * 30, "more than 65536 characters"),
     ("label_replace(" * 30 + "up" + ', "pod", "$0$0", "pod", ".*")' * 30, "more than 65536 characters"),
 ], ids=lambda each: each[:30])

@@ -39,6 +39,7 @@ FILES = {f"/work/{path.relative_to(SAMPLES)}": path.read_text() for path in sort
 POD_LIST = orjson.loads(FILES["/work/pods.json"])
 LINES = "tests/userland/lines/*.sh"
 COMMAND_S = 0.1  # of CPU time
+KEPT_WRITES = 200  # so that endless output does not fill the memory
 TOOLS = ("jq", "envsubst", "column", "rev", "xxd", "hexdump")
 
 
@@ -63,8 +64,8 @@ def as_read(text: str) -> str:
 
 
 def run_command(image: str, words: Sequence[str]) -> str:
-    """Returns what a command prints, and raises any error of its jobs and pipes too. A command may run for ever as
-    long as it lets virtual time pass, so it is stopped between two instants."""
+    """Returns what a command prints last, and raises any error of its jobs and pipes too. A command may run for ever
+    as long as it lets virtual time pass, so it is stopped between two instants."""
     lab, printed, errors = ShellLab(image, FILES, directory="/work"), list[str](), list[BaseException]()
     lab.context.image = replace(lab.context.image, tools=(*lab.context.image.tools, *TOOLS))
     start_task, ends = lab.kernel.start_task, list[str]()
@@ -84,6 +85,7 @@ def run_command(image: str, words: Sequence[str]) -> str:
     end_s = time.process_time() + COMMAND_S
     while not ends and time.process_time() < end_s and (next_ns := lab.kernel.next_time_ns()) is not None:
         lab.kernel.run_until(next_ns)
+        del printed[:-KEPT_WRITES]
     for task in (main, *lab.context.tasks):
         task.kill()
     if errors:
@@ -213,7 +215,7 @@ def run_script(text: str) -> object:
 
 def script_examples() -> list[str]:
     steps = found(r"^( *- at: .*\n(?: +\w.*\n)+)", "backend/orrery/run/script.py", "tests/run/test_run_script.py")
-    return [*map(dedent, steps), "- {at: 1s, apply: {kind: Namespace, apiVersion: v1, metadata: {name: a}}}"]
+    return [*map(dedent, steps), '- {at: "1s", apply: {kind: "Namespace", metadata: {name: "a"}}}']
 
 
 TARGETS = {

@@ -44,7 +44,7 @@ def results(module, pattern, texts):
         yield error.args[0] if module is ours else error.args[0].decode()
         return
     yield from (compiled.search(text) is not None for text in texts)
-    yield dict(compiled.groupindex)
+    yield compiled.groups, dict(compiled.groupindex)
     yield from ([(match.group(), match.groups()) for match in compiled.finditer(text)] for text in texts)
 
 

@@ -7,6 +7,7 @@ import re
 from orrery.machinery.expressions.regex import InvalidPattern, compiled
 
 MAX_LABEL = 64 << 10  # characters in a value that a query or a relabeling rule makes
+MAX_GROUPS = 100  # the memory for a match grows with the square of their number
 _GROUP = re.compile(r"\$\$|\$(\w+)|\$\{(\w+)\}")
 
 
@@ -19,7 +20,8 @@ class LabelPattern:
     """Creating one raises InvalidPattern; so may matching, in a browser."""
 
     def __init__(self, pattern: str) -> None:
-        compiled(pattern)  # so that an error quotes only what the user wrote
+        if compiled(pattern).groups > MAX_GROUPS:  # an error here quotes only what the user wrote
+            raise InvalidPattern(f"a regular expression with more than {MAX_GROUPS} groups is not simulated")
         self._whole = compiled(f"^(?s:{pattern})$")
 
     def matches(self, value: str) -> bool:

@@ -333,7 +333,7 @@ class _Regexp:
             raise _Unsupported("a very long pattern, or one with surrogates,")
         self._parser = _Parser(pattern)
         self._whole = self._parser.parse()
-        self.groupindex = self._parser.groupindex
+        self.groups, self.groupindex = self._parser.groups, self._parser.groupindex
         if self._whole.size > MAX_SIZE:
             raise _Unsupported("such a large pattern")
         self._ascii = ["".join(filter(test, _ASCII)) for test in self._parser.tests]
