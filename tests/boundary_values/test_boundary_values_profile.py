@@ -91,10 +91,10 @@ def test_errors_of_components_projections_and_routes_and_hangs_are_found(monkeyp
 def test_a_failure_prints_a_script_with_only_the_guilty_value(monkeypatch, capsys):
     harmless = FieldEntry("plain", (1, "spec", "replicas"), 0)
     monkeypatch.setattr(profile, "random_entries", lambda seed: [HUGE_MEMORY, harmless])
-    monkeypatch.setattr(trace, "_with_encoded_integers", lambda value, plain: value)
+    monkeypatch.setattr(trace, "_encodable", lambda value, plain: value)
     assert run(["chaos", "--profile", "values", "--members", "1", "--seeds", "1"]) == 1
     script = capsys.readouterr().out.partition("reproduces the first error:\n")[2]
     assert repr(HUGE_MEMORY) in script and "FieldEntry" not in script
-    planted = "from orrery.kernel import trace\ntrace._with_encoded_integers = lambda value, plain: value\n"
+    planted = "from orrery.kernel import trace\ntrace._encodable = lambda value, plain: value\n"
     done = subprocess.run([sys.executable, "-c", planted + script], capture_output=True, text=True, check=True)
     assert "Integer exceeds 64-bit range" in done.stdout

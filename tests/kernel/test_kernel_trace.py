@@ -20,6 +20,10 @@ def test_an_integer_beyond_64_bits_changes_nothing_else_in_a_line() -> None:
         assert line(-(10**40), each) == line(777, each).replace(b"777", b"%d" % -(10**40))
 
 
+def test_a_lone_surrogate_is_escaped() -> None:
+    assert json_of({"\ud800": [localized("a {b}", b="\udfff한")]}) == r'{"\\ud800":["a \\udfff한"]}'.encode()
+
+
 def test_sets_have_no_order_and_are_refused() -> None:
     with pytest.raises(TypeError, match="set"):
         json_of({"names": {"a", "b"}})

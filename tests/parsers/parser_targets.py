@@ -26,6 +26,7 @@ from orrery.machinery.expressions.jsonpath import PathError, Template, relaxed
 from orrery.machinery.kinds.pods import PODS
 from orrery.node.traffic.pages import page
 from orrery.run import documents, script
+from orrery.terminal.kubectl.output.templates import GoTemplate, TemplateError
 from orrery.userland.http import Request
 from orrery.userland.shell.builtins import BUILTINS
 from orrery.userland.shell.inputs import Io, LineInput
@@ -222,9 +223,18 @@ TARGETS = {
     "shell": Target(shell_examples, shell),
     "jq": Target(jq_examples, lambda text: run_command("debian", ["jq", "--", text, "pods.json"])),
     "awk": Target(awk_examples, lambda text: run_command("debian", ["awk", "--", text, "pods.txt"])),
+    "python": Target(
+        lambda: [each for each in strings("tests/node/test_node_programs.py") if "print(" in each],
+        lambda text: len(run_command("python", ["python3", "-c", text]).encode()),  # Python's messages are right here
+    ),
     "jsonpath": Target(
         lambda: found(r"jsonpath='([^'\n]+)'", "docs/**/*.md", "tests/terminal/*.py", "tests/clients/*.py"),
         jsonpath, (PathError,),
+    ),
+    "go-template": Target(
+        lambda: found(r"template='([^'\n]+)'", "docs/**/*.md", "tests/clients/*.*")
+        + found(r"'([{][{].+[}][}])',", "tests/terminal/test_terminal_go_templates.py"),
+        lambda text: GoTemplate(text).render(POD_LIST), (TemplateError,),
     ),
     "promql": Target(promql_examples, query, (promql.QueryError,)),
     "labels": Target(

@@ -134,6 +134,14 @@ def test_invalid_values_under_registry_keys_cause_no_display_errors(whole: Simul
     assert [mark.subject for mark in whole.store.marks if mark.kind == "display-error"] == []
 
 
+def test_etcdctl_changes_an_object_but_refuses_to_make_it_invalid(whole: Simulation) -> None:
+    driver, key = TerminalClient(whole), "/registry/minions/worker-2"
+    edit = f"etcdctl get {key} --print-value-only | jq -c '.spec.unschedulable=%s' | etcdctl put {key}"
+    assert "not simulated" in driver.run(edit % '"many"')
+    assert driver.run(edit % "true").strip() == "OK"
+    assert "SchedulingDisabled" in driver.run("kubectl get node worker-2")
+
+
 def test_a_live_run_continues_when_the_code_around_it_fails(monkeypatch: pytest.MonkeyPatch) -> None:
     """Fails: the event history, the pace controller, one frame, and a mark that cannot be encoded."""
 

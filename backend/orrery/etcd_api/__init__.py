@@ -4,6 +4,7 @@
     methods.py      every method of etcd's API: its messages, its type, and its name on the page
     wire.py         checks the bytes of requests, with etcd's error messages
     decoding.py     from protobuf to the requests of `orrery.etcd.requests`
+    stored_objects.py  refuses Kubernetes objects that no API server would have stored
     encoding.py     from the members' responses to protobuf
     concurrency.py  the Lock and Election services, which take several steps
 

@@ -11,6 +11,7 @@ from typing import Any
 from orrery.etcd import errors
 from orrery.etcd.requests import auth, cluster, header, kv, lease, maintenance
 from orrery.etcd.requests.watch import WatchCancel, WatchProgress, WatchRequest
+from orrery.etcd_api.stored_objects import check_put
 
 SORT_ORDERS = ("none", "ascend", "descend")
 SORT_TARGETS = ("key", "version", "create", "mod", "value")
@@ -47,6 +48,7 @@ def range_(m: Any) -> kv.Range:
 
 
 def put(m: Any) -> kv.Put:
+    check_put(m.key, m.value)
     return kv.Put(m.key, m.value, m.lease, m.prev_kv, m.ignore_value, m.ignore_lease)
 
 

@@ -130,30 +130,32 @@ _OPTIONS = orjson.OPT_NON_STR_KEYS | orjson.OPT_PASSTHROUGH_SUBCLASS
 
 
 def json_of(value: object, plain: Plain = plain, option: int = 0) -> bytes:
-    """Encode a value as it appears in a line. Integers may have any size, because people ask for any amount."""
+    """Encode a value as it appears in a line. It may have any integer and any text, because people type anything."""
     try:
         return orjson.dumps(value, plain, _OPTIONS | option)
     except TypeError as error:
-        if "64-bit" not in str(error):
+        if "64-bit" not in str(error) and "surrogates" not in str(error):
             raise
-        return orjson.dumps(_with_encoded_integers(value, plain), plain, _OPTIONS | option)
+        return orjson.dumps(_encodable(value, plain), plain, _OPTIONS | option)
 
 
-def _with_encoded_integers(value: Any, plain: Plain) -> object:
-    """Return a copy in which the integers are JSON already: orjson refuses those beyond 64 bits."""
+def _encodable(value: Any, plain: Plain) -> Any:
+    """Return a copy without what orjson refuses: integers are JSON already, and lone surrogates are escaped."""
     kind = type(value)
+    if kind is str:
+        return value.encode(errors="backslashreplace").decode()
     if kind is int:
         return orjson.Fragment(b"%d" % max(-_LARGEST, min(value, _LARGEST)))
     if kind is dict:
-        return {key: _with_encoded_integers(item, plain) for key, item in value.items()}
+        return {_encodable(key, plain) if type(key) is str else key: _encodable(value[key], plain) for key in value}
     if kind in (list, tuple):
-        return [_with_encoded_integers(item, plain) for item in value]
+        return [_encodable(item, plain) for item in value]
     if dataclasses.is_dataclass(kind):
         names = (field.name for field in dataclasses.fields(kind) if not field.name.startswith("_"))
-        return {name: _with_encoded_integers(getattr(value, name), plain) for name in names}
-    if value is None or kind in (str, float, bool, orjson.Fragment) or isinstance(value, Enum):
+        return {name: _encodable(getattr(value, name), plain) for name in names}
+    if value is None or kind in (float, bool, orjson.Fragment) or isinstance(value, Enum):
         return value
-    return _with_encoded_integers(plain(value), plain)
+    return _encodable(plain(value), plain)
 
 
 # about ten consecutive events contain the same value: it is proposed, appended, applied and watched

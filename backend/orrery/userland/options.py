@@ -8,8 +8,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 from orrery.machinery.digits import is_decimal
-from orrery.machinery.expressions.numbers import parse_int
 from orrery.machinery.expressions.automaton import Pattern, PatternTooComplex
+from orrery.machinery.expressions.numbers import parse_int
 
 
 class UsageError(ValueError):

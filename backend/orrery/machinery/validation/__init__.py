@@ -28,7 +28,7 @@ _FINE = object()  # the key of what is remembered of a Pod's spec that has no er
 
 def validate_create(resource: Resource, obj: Mapping[str, Any]) -> list[StatusCause]:
     """All errors of a new object."""
-    causes = _validate(resource, obj)
+    causes = validate_object(resource, obj)
     return causes + (resource.validate_new(obj) if resource.validate_new is not None else [])
 
 
@@ -41,7 +41,7 @@ def _is_loose(resource: Resource) -> bool:
     return resource.custom is not None or resource.group in _LOOSE_GROUPS or resource.group_resource == "events"
 
 
-def _validate(resource: Resource, obj: Mapping[str, Any]) -> list[StatusCause]:
+def validate_object(resource: Resource, obj: Mapping[str, Any]) -> list[StatusCause]:
     """All errors of an object, new or not."""
     causes = validate_metadata(resource, obj)
     if resource.kind != "Pod":
@@ -77,9 +77,9 @@ def validate_parts(
     resource: Resource, new: Mapping[str, Any], old: Mapping[str, Any], changes: list[StatusCause]
 ) -> list[StatusCause]:
     """All errors of a new version. ``changes``: those in what was changed."""
-    now = _validate(resource, new)
+    now = validate_object(resource, new)
     if resource.custom is None:
-        now = without_tolerated(resource.group_resource, now, new, old, partial(_validate, resource))
+        now = without_tolerated(resource.group_resource, now, new, old, partial(validate_object, resource))
     both = changes + now if resource.strategy.changes_first else now + changes
     return list(dict.fromkeys(metadata.on_update(new, old) + both))
 

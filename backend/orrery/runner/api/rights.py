@@ -152,7 +152,7 @@ def question(
     Authorization webhooks are not called.
 
     `verb`: A verb, such as "get".
-    `resource`: A resource, such as "pods", or a path, such as "/metrics".
+    `resource`: A resource, such as "pods", or a path, such as "/metrics". The request is refused without one.
     `user`: The user's name.
     `groups`: The user's groups, separated by commas.
     `subresource`: A subresource, such as "log".

@@ -84,10 +84,10 @@ class Recovery:
         self._ends = self._early_ends = 0
         message = localized(
             "an action crashed the run, so the run has returned to {time} and is paused. The actions from that moment "
-            "on ({count} in all) were removed; a copy is in the file '{file}' in the run's folder",
-            "작업 때문에 실행이 비정상 종료되어 {time} 시점으로 돌아가 일시 정지했습니다. 그 시점부터의 작업 "
-            "{count}개는 제거했으며, 사본은 실행 디렉터리의 {file} 파일에 있습니다.",
-            time=clock_text(times_ns[kept]), count=len(times_ns) - kept, file=folder.left_out.name,
+            "on were removed; a copy is in the file '{file}' in the run's folder",
+            "작업 때문에 실행이 비정상 종료되어 {time} 시점으로 돌아가 일시 정지했습니다. 그 시점부터의 작업은 "
+            "제거했으며, 사본은 실행 디렉터리의 {file} 파일에 있습니다.",
+            time=clock_text(times_ns[kept]), file=folder.left_out.name,
         )
         log.warning("%s: %s.", folder.path, message)
         return message

@@ -6,6 +6,7 @@ from typing import Any
 
 from orrery.etcd.requests.kv import FROM_KEY, Compaction, DeleteRange, Put, Range, prefix_end, printable
 from orrery.etcd_api import encoding
+from orrery.etcd_api.stored_objects import check_put
 from orrery.machinery.expressions.numbers import parse_hex, parse_int
 from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext
 from orrery.terminal.etcdctl.messages import print_header, print_json, print_pair
@@ -82,6 +83,7 @@ async def put(context: EtcdctlContext) -> int:
         ignore_value,
         "ignore-lease" in context.options,
     )
+    check_put(request.key, request.value)
     context.flow("request", f"etcdctl put {arguments[0]}", arguments[0])
     show_put(context, encoding.put(await context.client().ask(request)))
     return 0

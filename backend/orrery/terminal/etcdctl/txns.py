@@ -7,6 +7,7 @@ from typing import Any
 
 from orrery.etcd.requests.kv import Compare, DeleteRange, Op, Put, Range, Txn, prefix_end, printable
 from orrery.etcd_api import encoding
+from orrery.etcd_api.stored_objects import check_put
 from orrery.machinery.expressions.numbers import parse_int
 from orrery.terminal.completion import split_words
 from orrery.terminal.etcdctl.context import INVALID_INPUT, CommandError, EtcdctlContext
@@ -91,6 +92,7 @@ def _operation(line: str) -> Op:
     flags = OPERATIONS[verb].read(words) if verb in OPERATIONS else ParsedOptions()
     keys = [word.encode() for word in flags.rest]
     if verb == "put" and len(keys) == 2:
+        check_put(keys[0], keys[1])
         return Put(keys[0], keys[1], lease_of(flags), prev_kv="prev-kv" in flags)
     if verb != "put" and 1 <= len(keys) <= 2:
         end = prefix_end(keys[0]) if "prefix" in flags else keys[1] if len(keys) == 2 else None

@@ -6,6 +6,7 @@ from __future__ import annotations
 import ast
 import operator
 import re
+import warnings
 from collections.abc import Awaitable, Callable, Collection, Mapping
 from typing import Any
 
@@ -18,6 +19,7 @@ from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import ITEM, MAX_HELD, SMALL, check_size
 
 MAX_LENGTH = 100_000  # of a program or a range
+MAX_DEPTH = 100  # of its syntax tree
 MAX_BITS = 4096  # of a number
 _MODULES = ("os", "sys", "time", "random", "socket")
 
@@ -39,6 +41,7 @@ _METHODS: Mapping[type, tuple[str, ...]] = {
     str: ("endswith", "isdigit", "join", "lower", "replace", "split", "startswith", "strip", "upper"),
     list: ("append", "pop", "reverse", "sort"), dict: ("get", "items", "keys", "values"),
 }
+_CONVERSIONS: Mapping[str, Callable[[object], str]] = {"s": str, "r": repr, "a": ascii}
 _ERRORS = (ArithmeticError, AttributeError, LookupError, NameError, TypeError, ValueError)
 
 
@@ -69,7 +72,8 @@ class _Exit(Exception):
 async def run_python(shell: Shell, code: str, arguments: list[str], io: Io) -> int:
     """The exit code of a program. Raises NotSimple before its first step."""
     try:
-        tree = ast.parse(code[:MAX_LENGTH])
+        with warnings.catch_warnings(action="ignore"):  # they would appear in the server's output
+            tree = ast.parse(code[:MAX_LENGTH])
     except (SyntaxError, ValueError, RecursionError, MemoryError) as error:
         line = getattr(error, "lineno", None) or 1
         message = python_message(getattr(error, "msg", "invalid syntax"))
@@ -102,6 +106,11 @@ _EXPRESSIONS = (
 
 def _check(tree: ast.Module) -> None:
     """Raises NotSimple if the program uses Python that is not simulated."""
+    level: list[ast.AST] = [tree]
+    for _ in range(MAX_DEPTH):
+        level = [inner for node in level for inner in ast.iter_child_nodes(node)]
+    if level:
+        raise NotSimple("deep nesting")
     for node in ast.walk(tree):
         if isinstance(node, ast.stmt) and not isinstance(node, _STATEMENTS):
             raise NotSimple(type(node).__name__)
@@ -137,12 +146,13 @@ class _Program:
 
     def _exit(self, code: object = None) -> None:
         if isinstance(code, str):
-            self._io.err(f"{code}\n")
+            self._io.err(f"{code}\n".encode(errors="backslashreplace").decode())
         raise _Exit(code % 256 if isinstance(code, int) else int(code is not None))
 
     def _print(self, *values: Any, sep: str = " ", end: str = "\n", file: str = "", flush: bool = False) -> None:
         self._count(_size(values) + len(sep) * len(values))
-        (self._io.err if file == "sys.stderr" else self._io.out)(sep.join(map(str, values)) + end)
+        text = sep.join(map(str, values)) + end
+        (self._io.err if file == "sys.stderr" else self._io.out)(text.encode().decode())  # refuses lone surrogates
 
     def _count(self, size: int) -> None:
         """Raises OutOfMemory if one statement makes too much; it may use and copy all that the program holds."""
@@ -257,8 +267,10 @@ class _Program:
                         for key, each in zip(keys, values, strict=True) if key is not None}
             case ast.JoinedStr(values=parts):
                 return "".join([str(await self._value(each)) for each in parts])
-            case ast.FormattedValue(value=value):
-                return str(self._new(await self._value(value)))
+            case ast.FormattedValue(value=value, conversion=conversion, format_spec=form):
+                value = self._new(await self._value(value))
+                value = value if conversion < 0 else _CONVERSIONS[chr(conversion)](value)
+                return self._limited(format, value, await self._value(form) if form else "")
             case ast.Call():
                 return await self._call(node)
         raise TypeError(f"unknown expression {ast.unparse(node)}")
@@ -270,7 +282,7 @@ class _Program:
         if name in self._variables:
             name = str(self._variables[name])  # from time import sleep
         if name == "time.sleep":
-            await self._shell.pause(int(float(arguments[0]) * SECOND))
+            await self._shell.pause(_sleep_ns(*arguments))
             return None
         if name in _READS:
             return await _READS[name](self._io.stdin)
@@ -283,6 +295,17 @@ class _Program:
             if node.func.attr in _METHODS.get(type(owner), ()):
                 return self._limited(getattr(owner, node.func.attr), *arguments)
         raise NameError(f"name '{name}' is not defined")
+
+
+def _sleep_ns(seconds: Any) -> int:
+    """Raises Python's errors for a duration that it cannot sleep."""
+    if not isinstance(seconds, int | float):
+        raise TypeError(f"'{type(seconds).__name__}' object cannot be interpreted as an integer")
+    if seconds < 0:
+        raise ValueError("sleep length must be non-negative")
+    if seconds * SECOND >= 2**63:
+        raise OverflowError("timestamp too large to convert to C _PyTime_t")
+    return int(seconds * SECOND)
 
 
 def _size(value: Any) -> int:
@@ -312,6 +335,8 @@ def _expected_size(work: Callable[..., Any], arguments: tuple[Any, ...]) -> int:
         if any("*" in form for _, form in forms) and isinstance(arguments[1], tuple):
             widths += sum(abs(each) for each in arguments[1] if isinstance(each, int))
         return widths + sum(bool(key) for key, _ in forms) * _size(arguments[1])
+    if work is format:
+        return sum(int(digits.lstrip("0")[:18] or 0) for digits in re.findall(r"\d+", arguments[1]))
     if isinstance(owner, str) and name == "join" and arguments:
         return len(owner) * len(arguments[0])
     if isinstance(owner, str) and name == "replace" and len(arguments) > 1:

@@ -76,7 +76,8 @@ def _size_remark(text: str) -> str:
     if quantity.milli(text) == 1000:
         return localized(
             "{text} means 1 byte. If you meant more, add a unit, as in {usual}.",
-            "단위가 없는 {text}(은/는) 1바이트입니다. 더 큰 값이라면 {usual}처럼 단위를 붙이세요.", text=text, usual=usual,
+            "단위가 없는 {text}(은/는) 1바이트입니다. 더 큰 값이라면 {usual}처럼 단위를 붙이세요.",
+            text=text, usual=usual,
         )
     return localized(
         "{text} means {text} bytes. If you meant more, add a unit, as in {usual}.",

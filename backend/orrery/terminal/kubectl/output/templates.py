@@ -6,12 +6,20 @@ from __future__ import annotations
 import base64
 import re
 from collections.abc import Callable, Iterator, Sequence
+from itertools import accumulate
 from typing import Any
 
 from orrery.machinery.encoding.go_json import compact_json
+from orrery.machinery.expressions.limits import MAX_NESTING, WorkLimit
+from orrery.machinery.expressions.numbers import parse_int
 
-_ACTION = re.compile(r"\{\{(-\s)?\s*(.*?)\s*(\s-)?\}\}", re.DOTALL)
+MAX_STEPS = 2_000_000  # for one document; a step is an action, or 16 characters that one returns
+_WIDEST = 10**6  # Go's limit
+
+_ACTION = re.compile(r"\{\{(-\s)?(.*?)(\s-)?\}\}", re.DOTALL)
 _WORD = re.compile(r'"(?:[^"\\]|\\.)*"|`[^`]*`|\(|\)(?:\.[\w.]+)?|\||:=|,|[^\s()|,"`]+')
+_VERB = re.compile(r"%(-?)([0-9]*)([svdq])")
+_PRINTING = ("print", "printf", "println", "json", "base64decode")
 _NESTING = {"(": 1, ")": -1}
 _ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "\\": "\\", '"': '"'}
 
@@ -38,8 +46,11 @@ class GoTemplate:
 
     def render(self, document: Any) -> str:
         """Raises TemplateError."""
+        limit = WorkLimit(MAX_STEPS, TemplateError(
+            f"the template takes more than {MAX_STEPS:,} steps, which is Orrery's limit: make it simpler"
+        ))
         try:
-            return "".join(_run(self._root.body, document, {"$": document}))
+            return "".join(_run(self._root.body, document, {"$": document}, limit))
         except IndexError:
             raise TemplateError("template: output:1: unclosed left paren") from None
         except (TypeError, ValueError) as problem:  # a function has got a wrong argument
@@ -52,15 +63,19 @@ def _parse(text: str) -> _Block:
     target = root.body
     at = 0
     trim = False
+    if "{{" in text.rpartition("}}")[2]:
+        raise TemplateError("template: output:1: unclosed action")
     for match in _ACTION.finditer(text):
         plain = text[at:match.start()]
         plain = plain.lstrip() if trim else plain
         target.append(plain.rstrip() if match.group(1) else plain)
         at, trim = match.end(), bool(match.group(3))
-        action = match.group(2)
+        action = match.group(2).strip()
         keyword, _, rest = action.partition(" ")
         if action.startswith("/*"):
             continue
+        if len(stack) + _depth(_WORD.findall(action)) > MAX_NESTING:
+            raise TemplateError(f"the template has more than {MAX_NESTING} levels, which is Orrery's limit")
         if keyword in ("range", "if", "with"):
             block = _Block(keyword, rest.strip())
             target.append(block)
@@ -81,48 +96,57 @@ def _parse(text: str) -> _Block:
     return root
 
 
-def _run(pieces: Sequence[Any], dot: Any, names: dict[str, Any]) -> Iterator[str]:
+def _depth(words: Sequence[str]) -> int:
+    return max(accumulate(_NESTING.get(word[0], 0) for word in words), default=0)
+
+
+def _run(pieces: Sequence[Any], dot: Any, names: dict[str, Any], limit: WorkLimit) -> Iterator[str]:
     for piece in pieces:
         if isinstance(piece, str):
-            yield piece
+            yield _counted(piece, limit)
         elif isinstance(piece, tuple):
             words = _WORD.findall(piece[1])
             if len(words) > 1 and words[1] in (":=", "="):
-                names[words[0]] = _pipeline(words[2:], dot, names)
+                names[words[0]] = _pipeline(words[2:], dot, names, limit)
             else:
-                yield _text(_pipeline(words, dot, names))
+                yield _counted(_text(_pipeline(words, dot, names, limit)), limit)
         elif piece.keyword == "range":
-            yield from _range(piece, dot, names)
+            yield from _range(piece, dot, names, limit)
         else:
-            value = _pipeline(_WORD.findall(piece.pipeline), dot, names)
+            value = _pipeline(_WORD.findall(piece.pipeline), dot, names, limit)
             inner = value if piece.keyword == "with" and value else dot
-            yield from _run(piece.body if value else piece.otherwise, inner, dict(names))
+            yield from _run(piece.body if value else piece.otherwise, inner, dict(names), limit)
 
 
-def _range(block: _Block, dot: Any, names: dict[str, Any]) -> Iterator[str]:
+def _counted(text: str, limit: WorkLimit) -> str:
+    limit.spend(1 + len(text) // 16)
+    return text
+
+
+def _range(block: _Block, dot: Any, names: dict[str, Any], limit: WorkLimit) -> Iterator[str]:
     words = _WORD.findall(block.pipeline)
     variables: list[str] = []
     if ":=" in words:
         cut = words.index(":=")
         variables, words = [word for word in words[:cut] if word != ","], words[cut + 1:]
-    value = _pipeline(words, dot, names)
+    value = _pipeline(words, dot, names, limit)
     pairs: list[tuple[Any, Any]] = []
     if isinstance(value, dict):
         pairs = [(key, value[key]) for key in sorted(value)]
     elif isinstance(value, list):
         pairs = list(enumerate(value))
     if not pairs:
-        yield from _run(block.otherwise, dot, dict(names))
+        yield from _run(block.otherwise, dot, dict(names), limit)
     for key, item in pairs:
         inner = dict(names)
         if len(variables) == 2:
             inner[variables[0]] = key
         if variables:
             inner[variables[-1]] = item
-        yield from _run(block.body, item, inner)
+        yield from _run(block.body, item, inner, limit)
 
 
-def _pipeline(words: Sequence[str], dot: Any, names: dict[str, Any]) -> Any:
+def _pipeline(words: Sequence[str], dot: Any, names: dict[str, Any], limit: WorkLimit) -> Any:
     commands: list[list[str]] = [[]]
     depth = 0
     for word in words:
@@ -133,11 +157,11 @@ def _pipeline(words: Sequence[str], dot: Any, names: dict[str, Any]) -> Any:
             commands[-1].append(word)
     value: Any = None
     for number, command in enumerate(commands):
-        value = _command(command, dot, names, [value] if number else [])
+        value = _command(command, dot, names, [value] if number else [], limit)
     return value
 
 
-def _command(words: Sequence[str], dot: Any, names: dict[str, Any], piped: list[Any]) -> Any:
+def _command(words: Sequence[str], dot: Any, names: dict[str, Any], piped: list[Any], limit: WorkLimit) -> Any:
     if not words:
         raise TemplateError("missing value for command")
     arguments: list[Any] = []
@@ -151,15 +175,21 @@ def _command(words: Sequence[str], dot: Any, names: dict[str, Any], piped: list[
             while depth:
                 depth += _NESTING.get(words[end][0], 0)
                 end += 1
-            value, fields = _pipeline(words[at + 1:end - 1], dot, names), words[end - 1][1:]  # (...).name
+            value, fields = _pipeline(words[at + 1:end - 1], dot, names, limit), words[end - 1][1:]  # (...).name
             arguments.append(_operand(fields, value, names) if fields else value)
             at = end
         else:
             arguments.append(_operand(words[at], dot, names))
             at += 1
-    if function is not None:
-        return function(*arguments, *piped)
-    return arguments[0]
+    if function is None:
+        return arguments[0]
+    arguments += piped
+    limit.spend(len(words))
+    for each in arguments if words[0] in _PRINTING else ():  # beforehand, so that no huge result is ever made
+        _counted(_text(each), limit)
+    if function is _printf and arguments and isinstance(arguments[0], str):
+        limit.spend(sum(abs(_width(verb) or 0) for verb in _VERB.finditer(arguments[0])) // 16)
+    return function(*arguments)
 
 
 def _operand(word: str, dot: Any, names: dict[str, Any]) -> Any:
@@ -167,8 +197,8 @@ def _operand(word: str, dot: Any, names: dict[str, Any]) -> Any:
         return re.sub(r"\\(.)", lambda match: _ESCAPES.get(match.group(1), match.group(1)), word[1:-1])
     if word[0] == "`":
         return word[1:-1]
-    if re.fullmatch(r"-?\d+", word):
-        return int(word)
+    if re.fullmatch(r"-?[0-9]+", word):
+        return parse_int(word)
     if word in ("true", "false", "nil"):
         return {"true": True, "false": False}.get(word)
     head, _, path = word.partition(".")
@@ -205,14 +235,21 @@ def _index(value: Any, *keys: Any) -> Any:
 
 def _printf(form: str, *arguments: Any) -> str:
     rest = list(arguments)
-    return re.sub(r"%(-?\d*)([svdq])", lambda match: _verb(match, rest), form).replace("%%", "%")
+    return _VERB.sub(lambda match: _verb(match, rest), form).replace("%%", "%")
 
 
 def _verb(match: re.Match[str], rest: list[Any]) -> str:
-    text = _text(rest.pop(0)) if rest else f"%!{match.group(2)}(MISSING)"
-    text = f'"{text}"' if match.group(2) == "q" else text
-    width = int(match.group(1) or 0)
+    text = _text(rest.pop(0)) if rest else f"%!{match[3]}(MISSING)"
+    text = f'"{text}"' if match[3] == "q" else text
+    if (width := _width(match)) is None:
+        return "%!(NOVERB)"
     return text.ljust(-width) if width < 0 else text.rjust(width)
+
+
+def _width(verb: re.Match[str]) -> int | None:
+    """None if it is too large for Go."""
+    digits = verb[2].lstrip("0")
+    return None if len(digits) > 7 or int(digits or 0) > _WIDEST else int(f"{verb[1]}0{digits}")
 
 
 def _compare(test: Callable[[Any, Any], bool]) -> Callable[..., bool]:
