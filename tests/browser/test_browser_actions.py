@@ -1,5 +1,6 @@
 """What a class calls out takes at most three clicks from the map, and a click shows its command and its errors."""
 
+import json
 from contextlib import closing
 
 import pytest
@@ -121,6 +122,29 @@ def test_a_form_explains_an_amount_and_keeps_a_text_that_is_too_long(stage):
     stage.expect(lambda: not stage.part("form-problem").count())
     stage.part("click-confirm").click()
     stage.advance_until("it waits", lambda: "99999999T of memory" in stage.narration())
+
+
+@pytest.mark.long
+def test_objects_named_like_javascripts_own_properties_are_shown_in_korean(stage):
+    name = "constructor"
+    pod = {"metadata": {"labels": {name: name, "app": name}}, "spec": {"containers": [{"name": name, "image": name}]}}
+    objects = [
+        ("v1", "Namespace", {}), ("v1", "ConfigMap", {"data": {"__proto__": "a", name: "b"}}),
+        ("v1", "Service", {"spec": {"selector": {name: name}, "ports": [{"name": name, "port": 80}]}}),
+        ("apps/v1", "Deployment", {"spec": {"selector": {"matchLabels": {name: name}}, "template": pod}}),
+    ]
+    stage.open()
+    stage.page.get_by_role("button", name="한국어").click()
+    stage.server.post("/api/apply", {"text": "\n---\n".join(
+        json.dumps({"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": name}, **rest})
+        for version, kind, rest in objects
+    )})
+    stage.go("overview")
+    stage.advance_until("it runs", lambda: "readyReplicas: 1" in stored(stage, "deployments", name, name))
+    stage.expect(lambda: name in stage.narration())
+    for view in ("machines", "applications", "sequence", "scheduling", "objects"):
+        stage.go(view)
+        stage.expect(lambda: name in stage.page.locator("main").inner_html())
 
 
 @pytest.mark.long

@@ -71,7 +71,10 @@ def test_a_blocked_drain_can_be_stopped_after_the_server_was_killed(chromium: Br
     again = LiveServer(tmp_path, earlier=killed)
     try:
         stage.wait("the run continues", lambda: stage.shown("run-change") or stage.shown("run-problem"))
-        stage.part("click-stop").click()
+        stage.part("click-stop").wait_for()
+        stage.page.reload()  # the node's menu still has it
+        stage.part("open-host:worker-1").click()
+        stage.part("menu-stop-1").click()
         stage.expect(lambda: again.get("/api/action/1")[1]["status"] == 130)
     finally:
         stage.page.close()

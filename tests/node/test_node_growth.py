@@ -65,6 +65,7 @@ GROWING = {
     "a Python list": "python3 -c 'l = []\nwhile True: l.append(\"x\" * 100000)'",
     "nested Python lists": "python3 -c 'l = [\"x\" * 999]\nwhile True: l = [l, l]'",
     "Python's replace": "python3 -c 'a = \"x\" * 99999\nprint(a.replace(\"x\", a))'",
+    "Python's rounding": "python3 -c 'print(round(5, -999999999))'",
     "Python's formats": "python3 -c 'print(\"%999999999d\" % 1)'",
 }
 BOMB = text_of(gzip.compress(bytes(1 << 20), mtime=0)) * 200

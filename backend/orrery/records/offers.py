@@ -39,6 +39,11 @@ class ActionOffer(Model):
     undo: str                   # the id of the action that undoes it
 
 
+class RunningAction(Model):
+    number: int                 # for POST /api/action/{number}/stop
+    label: Words
+
+
 class OfferGroup(Model):
     """GET /api/actions has one for each subject that exists, and one for the workload that owns it."""
 
@@ -47,6 +52,7 @@ class OfferGroup(Model):
     name: str
     offers: tuple[ActionOffer, ...]
     has_gpu: bool
+    running: tuple[RunningAction, ...] = ()
 
 
 class ActionRequest(Model):

@@ -21,18 +21,18 @@ PAUSED_FOR_VOTE = localized(
     "투표하는 동안에는 내 브랜치가 멈춥니다. 수업에서 정답이 나오면 계속됩니다.",
 )
 NO_CLASS = localized("this server has no class", "수업 모드로 시작한 서버가 아닙니다.")
-# By the types of pydantic's errors, whose own messages are English.
-_KOREAN_REMEDIES = {
-    "missing": "값을 입력하세요.",
-    "string_too_short": "{min_length}자 이상으로 입력하세요.",
-    "string_too_long": "{max_length}자 이하로 입력하세요.",
-    "too_long": "항목은 {max_length}개까지 입력할 수 있습니다.",
-    "greater_than": "{gt}보다 큰 수를 입력하세요.",
-    "greater_than_equal": "{ge} 이상의 수를 입력하세요.",
-    "less_than": "{lt}보다 작은 수를 입력하세요.",
-    "less_than_equal": "{le} 이하의 수를 입력하세요.",
-    "literal_error": "다음 중에서 고르세요: {expected}",
-    **dict.fromkeys(("int_type", "int_parsing", "int_from_float"), "정수를 입력하세요."),
+# In English and Korean, by the types of pydantic's errors.
+_REMEDIES = {
+    "string_too_short": ("enter at least {min_length} characters", "{min_length}자 이상으로 입력하세요."),
+    "string_too_long": ("enter at most {max_length} characters", "{max_length}자 이하로 입력하세요."),
+    "too_long": ("give at most {max_length} items", "항목은 {max_length}개까지 입력할 수 있습니다."),
+    "greater_than": ("enter a number above {gt}", "{gt}보다 큰 수를 입력하세요."),
+    "greater_than_equal": ("enter a number of at least {ge}", "{ge} 이상의 수를 입력하세요."),
+    "less_than": ("enter a number below {lt}", "{lt}보다 작은 수를 입력하세요."),
+    "less_than_equal": ("enter a number of at most {le}", "{le} 이하의 수를 입력하세요."),
+    "literal_error": ("choose one of {expected}", "다음 중에서 고르세요: {expected}"),
+    "int_parsing_size": ("enter a smaller whole number", "더 작은 정수를 입력하세요."),
+    **dict.fromkeys(("int_type", "int_parsing", "int_from_float"), ("enter a whole number", "정수를 입력하세요.")),
 }
 
 
@@ -81,6 +81,8 @@ def refuse(code: int, message: str, field: str = "") -> HttpReply:
 def refuse_field(path: Sequence[object], error: Mapping[str, Any]) -> HttpReply:
     """Refuses a request for the first error that pydantic has found in it, in both languages."""
     place = ".".join(map(str, path))
-    korean = _KOREAN_REMEDIES.get(error["type"], "값의 형식이 올바르지 않습니다.").format_map(error.get("ctx", {}))
-    message = LocalizedText.of(f"{place or 'the request'}: {error['msg']}", f"{place or '요청'}: {korean}")
+    english, korean = error["msg"], "값이 없거나 형식이 올바르지 않습니다."
+    if error["type"] in _REMEDIES:
+        english, korean = (each.format_map(error.get("ctx", {})) for each in _REMEDIES[error["type"]])
+    message = LocalizedText.of(f"{place or 'the request'}: {english}", f"{place or '요청'}: {korean}")
     return refuse(422, message, place)

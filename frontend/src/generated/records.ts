@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 457e0271be601de4d1b6d7038bc2921dc5b8292fd1d174db83bf8ecffe7e872d
+// schema sha256 8f66b7a1c4ae29d6269a7cb900dd0b9a1b01a36bd095a683d46f9ae4d0cb77f9
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -4664,6 +4664,15 @@ export interface OfferGroup {
   name: string;
   of: string;
   offers: ActionOffer[];
+  running: RunningAction[];
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RunningAction".
+ */
+export interface RunningAction {
+  label: Words;
+  number: number;
 }
 /**
  * POST /api/class/exam. Closing an exam ends the time of all who are taking it.

@@ -1,7 +1,7 @@
 /** Chooses Korean particles by the sound of the word before them: `web-5(을/를)` becomes `web-5를`. */
 
 /** The last syllable of some Latin words in Korean pronunciation. */
-const SPOKEN: Record<string, string> = { kubelet: '릿', kubectl: '틀', web: '웹', etcd: '디', nginx: '스', db: '비', dns: '스' };
+const SPOKEN = new Map(Object.entries({ kubelet: '릿', kubectl: '틀', web: '웹', etcd: '디', nginx: '스', db: '비', dns: '스' }));
 const DIGITS = '영일이삼사오육칠팔구';
 const LETTERS: Record<string, string> = {
   a: '이', b: '비', c: '시', d: '디', e: '이', f: '프', g: '지', h: '치', i: '이', j: '이', k: '이', l: '엘', m: '엠',
@@ -10,7 +10,7 @@ const LETTERS: Record<string, string> = {
 
 /** The final consonant of a word as Hangul numbers it. 0: none, it ends in a vowel; 8: ㄹ. */
 export function finalSound(word: string): number {
-  const spoken = SPOKEN[word.toLowerCase().split(/[^a-z]+/).at(-1) ?? ''];
+  const spoken = SPOKEN.get(word.toLowerCase().split(/[^a-z]+/).at(-1) ?? '');
   const last = (spoken ?? word.replace(/[^\p{L}\p{N}]+$/u, '')).at(-1) ?? '';
   const syllable = /\d/.test(last) ? DIGITS[Number(last)]! : wordEnd(word, last);
   const code = syllable.charCodeAt(0) - 0xac00;

@@ -5,7 +5,8 @@ the actions that are still running."""
 from collections.abc import Mapping
 
 from orrery.kernel import localized
-from orrery.records.offers import ActionProgress, ActionRequest, RequestHop
+from orrery.records.offers import ActionProgress, ActionRequest, RequestHop, RunningAction
+from orrery.records.texts import words
 from orrery.run.menus.catalogue import ACTIONS, find_action, services
 from orrery.run.menus.catalogue.subject import ClusterView
 from orrery.run.menus.request_path import path_from
@@ -20,20 +21,20 @@ class MenuCommand:
     the `namespace` and name of the `pod` that sends it. Earlier releases did not record it."""
 
     def __init__(self, run: Simulation, command: TypedCommand, origin: Mapping[str, str]) -> None:
-        self._run, self.command, self._origin = run, command, origin
+        self._run, self.command, self.origin = run, command, origin
         self._path: tuple[RequestHop, ...] | None = None
         self._begun_ns = run.kernel.now_ns
 
     def undoes(self, other: "MenuCommand") -> bool:
-        action = ACTIONS.get(other._origin.get("action", ""))
-        return action is not None and (action.undo, other._origin["of"]) == (self._origin["action"], self._origin["of"])
+        action = ACTIONS.get(other.origin.get("action", ""))
+        return action is not None and (action.undo, other.origin["of"]) == (self.origin["action"], self.origin["of"])
 
     def stop(self) -> None:
         if self.command.status is None:
             self._run.terminal.interrupt(self.command.session)
 
     def progress(self) -> ActionProgress:
-        command, origin = self.command, self._origin
+        command, origin = self.command, self.origin
         if "pod" in origin and command.status is not None and self._path is None:
             self._path = path_from(self._run.projections, origin["namespace"], origin["pod"], self._begun_ns)
         return ActionProgress(
@@ -80,6 +81,14 @@ class Clicks:
             earlier.stop()  # a drain that still waits would go on evicting after an uncordon
         self._keep(click)
         return click
+
+    def running_on(self, address: str) -> tuple[RunningAction, ...]:
+        """Returns the actions that still run on a subject."""
+        return tuple(
+            RunningAction(number=number, label=words(ACTIONS[each.origin["action"]].label))
+            for number, each in self.by_session.items()
+            if each.command.status is None and each.origin.get("of") == address and each.origin["action"] in ACTIONS
+        )
 
     def _keep(self, new: MenuCommand) -> None:
         finished = [number for number, each in self.by_session.items() if each.command.status is not None]

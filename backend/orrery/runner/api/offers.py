@@ -31,11 +31,14 @@ def _view(live_run: LiveRun, at_ns: int | None = None) -> ClusterView:
 def actions(
     live_run: LiveRun, of: Annotated[list[str], Field(max_length=MOST_SUBJECTS)], at_ns: Instant = None
 ) -> list[OfferGroup]:
-    """Lists the actions that the menus offer, with their forms.
+    """Lists the actions that the menus offer, with their forms, and the actions that are running now.
 
     `of`: A subject, such as "cluster", "host/worker-1", "zone/zone-a" or "object/pods/shop/cart-1".
     """
-    return [*offers_for(_view(live_run, at_ns), of)]
+    groups = offers_for(_view(live_run, at_ns), of)
+    if at_ns is not None:
+        return [*groups]
+    return [each.model_copy(update={"running": live_run.clicks.running_on(each.of)}) for each in groups]
 
 
 @routes.post("/action/line")

@@ -335,6 +335,8 @@ def _expected_size(work: Callable[..., Any], arguments: tuple[Any, ...]) -> int:
         if any("*" in form for _, form in forms) and isinstance(arguments[1], tuple):
             widths += sum(abs(each) for each in arguments[1] if isinstance(each, int))
         return widths + sum(bool(key) for key, _ in forms) * _size(arguments[1])
+    if work is round and len(arguments) > 1 and isinstance(arguments[1], int):
+        return 1_000 * max(0, -arguments[1])  # it computes a power of ten, which is slow
     if work is format:
         return sum(int(digits.lstrip("0")[:18] or 0) for digits in re.findall(r"\d+", arguments[1]))
     if isinstance(owner, str) and name == "join" and arguments:

@@ -4,8 +4,8 @@ import { groupsOf } from './groups';
 
 const [SERVICE, DEPLOYMENT] = ['object/services/shop/cart', 'object/deployments/shop/cart'];
 const offered = [
-  { of: SERVICE, kind: 'Service', offers: [] },
-  { of: DEPLOYMENT, kind: 'Deployment', offers: [] },
+  { of: SERVICE, kind: 'Service', offers: [], running: [] },
+  { of: DEPLOYMENT, kind: 'Deployment', offers: [], running: [] },
 ] as unknown as OfferGroup[];
 const keysFor = (id: string) => groupsOf({ kind: 'object', id }, offered).map(({ key }) => key);
 

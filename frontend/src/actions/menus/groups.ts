@@ -9,7 +9,7 @@ import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 import { localize, t } from '../../text/index.svelte';
 import type { OfferGroup } from '../../wire';
-import { control } from '../actions';
+import { attempt, control } from '../actions';
 import type { Action, Group } from './action';
 import { faultsFor } from './faultActions';
 
@@ -56,6 +56,18 @@ function commandsOf({ of, offers }: OfferGroup): Action[] {
     icon: offer.icon as IconName,
     hint: localize(offer.note),
     command: { ...offer, of },
+  }));
+}
+
+/** A running action outlasts its box: after a reload, or in a new branch. */
+function stopsOf({ running }: OfferGroup): Action[] {
+  return running.map(({ number, label }) => ({
+    id: `stop-${number}`,
+    label: t('act.stopRunning', { action: localize(label) }),
+    icon: 'pause',
+    place: 'usual',
+    need: 'act',
+    show: () => void attempt(api.stopAction(number)),
   }));
 }
 
@@ -107,7 +119,7 @@ export function groupOf(subject: Subject, offered: readonly OfferGroup[]): Group
   const isGone = own?.kind === 'Pod' && own.offers.length === 0;
   const title = `${own?.kind ?? ''} ${nameOf(subject)}`.trim();
   const actions = [
-    ...(own ? commandsOf(own) : []),
+    ...(own ? [...stopsOf(own), ...commandsOf(own)] : []),
     ...viewsOf(subject),
     ...faultsFor(canonical(subject), own?.has_gpu),
   ];

@@ -45,6 +45,7 @@ export const acts = {
   'act.watch.loseQuorum': 'Expected: etcd loses its majority, so nothing can be changed. Running Pods keep running.',
   'act.run': 'Run',
   'act.stop': 'Stop',
+  'act.stopRunning': 'Stop “{action}”',
   'act.copy': 'Copy the command',
   'act.manifest': 'YAML …',
   'act.paused': 'The clock is paused. The command will continue when you press play.',

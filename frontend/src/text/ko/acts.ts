@@ -38,6 +38,7 @@ export const acts = {
   'act.watch.loseQuorum': '예상 결과: etcd가 과반을 잃어 아무것도 변경할 수 없습니다. 실행 중인 Pod는 계속 실행됩니다.',
   'act.run': '실행',
   'act.stop': '중지',
+  'act.stopRunning': '{action} 중지',
   'act.copy': '명령 복사',
   'act.manifest': 'YAML 보기',
   'act.paused': '시계가 멈춰 있습니다. 재생하면 명령이 이어집니다.',
