@@ -133,8 +133,7 @@ def test_objects_named_like_javascripts_own_properties_are_shown_in_korean(stage
         ("v1", "Service", {"spec": {"selector": {name: name}, "ports": [{"name": name, "port": 80}]}}),
         ("apps/v1", "Deployment", {"spec": {"selector": {"matchLabels": {name: name}}, "template": pod}}),
     ]
-    stage.open()
-    stage.page.get_by_role("button", name="한국어").click()
+    stage.open(language="ko")
     stage.server.post("/api/apply", {"text": "\n---\n".join(
         json.dumps({"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": name}, **rest})
         for version, kind, rest in objects

@@ -19,6 +19,10 @@ def test_a_template_prints_what_it_finds(text: str, printed: str) -> None:
     assert Template(text).render(PODS) == printed
 
 
+def test_a_text_may_have_escaped_letters_but_no_surrogates() -> None:
+    assert Template(r'{"\uAC00\t\ud800"}').render(PODS) == "가\tud800"
+
+
 @pytest.mark.parametrize(("text", "problem"), [
     ("{.items[0:-]}", "array index - is not a number"), (f"{{.items[{'9' * 5000}]}}", "9 is not a number"),
     ("{.items[٣]}", "invalid array index ٣"), ("{.items[::0]}", "step must be > 0"),
