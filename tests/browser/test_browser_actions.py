@@ -141,7 +141,7 @@ def test_objects_named_like_javascripts_own_properties_are_shown_in_korean(stage
     stage.go("overview")
     stage.advance_until("it runs", lambda: "readyReplicas: 1" in stored(stage, "deployments", name, name))
     stage.expect(lambda: name in stage.narration())
-    for view in ("machines", "applications", "sequence", "scheduling", "objects"):
+    for view in ("stage", "applications", "sequence", "scheduling", "objects"):
         stage.go(view)
         stage.expect(lambda: name in stage.page.locator("main").inner_html())
 
