@@ -33,6 +33,7 @@ def test_the_values_that_have_caused_errors_cause_none():
     accepted = [
         HUGE_MEMORY, FormEntry("run-custom", "", "cluster", 3, "9" * 40),
         FieldEntry("probes", (0, "spec", "terminationGracePeriodSeconds"), 2**63 - 1),
+        FieldEntry("node", (0, "status", "conditions", 0, "status"), "한글"),
         FieldEntry("access", (6, "lastTimestamp"), "9999-12-31T23:59:59-23:59"),  # its curl outlives the machine
     ]
     refused = [

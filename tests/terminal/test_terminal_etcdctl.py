@@ -191,6 +191,8 @@ def test_a_transaction_compares_and_writes_atomically() -> None:
     assert terminal.run(script) == "SUCCESS\n\nOK\n\nk\n2\n"
     assert terminal.run(script) == "FAILURE\n\nOK\n"
     assert terminal.run("etcdctl get k --print-value-only") == "3\n"
+    for value in ('{"a":1}', r'"{\"a\":1}"', """'{"a":1}'"""):
+        assert '\n{"a":1}' in terminal.run(f"etcdctl txn <<'E'\n\nput j {value}\nget j\n\nE")
     assert "malformed comparison" in terminal.run("etcdctl txn <<E\nfrob\nE")
 
 

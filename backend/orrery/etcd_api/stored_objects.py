@@ -13,7 +13,7 @@ from orrery.machinery.resources import RESOURCES, STORAGE_ROOT, by_kind
 from orrery.machinery.validation import validate_object
 from orrery.machinery.wire import StatusError
 from orrery.machinery.writing import schema
-from orrery.machinery.writing.defaults import apply_defaults
+from orrery.machinery.writing.defaults import apply_status_defaults
 
 
 def check_put(key: bytes, value: bytes) -> None:
@@ -44,7 +44,7 @@ def _problem(key: str, obj: Document) -> str:
         decoded = schema.decode(obj, resource.api_version, resource.kind).document
     except StatusError as error:
         return error.message
-    complete = apply_defaults(resource, decoded)
+    complete = apply_status_defaults(resource, decoded, {})
     for cause in validate_object(resource, complete):
         return f"{cause.field}: {cause.message}"
     if complete != decoded or _has_null(obj) or not obj["metadata"].get("uid"):

@@ -1,5 +1,6 @@
 """`orrery chaos`."""
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 import click
@@ -152,12 +153,12 @@ def shown(profile: str, members: int, seed: int) -> list[str]:
     return lines + _replay_lines(failure, members, profile) if profile in REPLAYABLE else lines
 
 
-def _script(outcome: SeedOutcome, members: int) -> list[str]:
-    """The errors of a seed of boundary values, with a script for the first."""
+def _script(outcome: SeedOutcome, members: int) -> Iterator[str]:
+    """Yields the errors of a seed of boundary values, and then a script for the first, which takes minutes to find."""
     from orrery.boundary_values.profile import script_for
 
-    errors = [f"seed {outcome.seed}: {each.invariant}: {each.text}" for each in outcome.broken]
-    return ["", *errors, "This Python script reproduces the first error:", "", *script_for(outcome, members)]
+    yield from (f"seed {outcome.seed}: {each.invariant}: {each.text}" for each in outcome.broken)
+    yield from ("This Python script reproduces the first error:", "", *script_for(outcome, members))
 
 
 def _replay_lines(failure: MinimalFailure, members: int, profile: str) -> list[str]:

@@ -5,11 +5,12 @@ from __future__ import annotations
 import re
 from typing import Any
 
+import orjson
+
 from orrery.etcd.requests.kv import Compare, DeleteRange, Op, Put, Range, Txn, prefix_end, printable
 from orrery.etcd_api import encoding
 from orrery.etcd_api.stored_objects import check_put
 from orrery.machinery.expressions.numbers import parse_int
-from orrery.terminal.completion import split_words
 from orrery.terminal.etcdctl.context import INVALID_INPUT, CommandError, EtcdctlContext
 from orrery.terminal.etcdctl.keys import lease_of, show_delete, show_put, show_range
 from orrery.terminal.etcdctl.messages import print_header, print_json
@@ -24,6 +25,8 @@ _TARGETS = {
     "val": "value", "value": "value", "ver": "version", "version": "version", "c": "create", "create": "create",
     "m": "mod", "mod": "mod", "lease": "lease",
 }
+
+_WORD = re.compile(r""""(?:[^"\\]|\\.)*"|'[^']*'|[^'"\s]\S*""")
 
 
 async def txn(context: EtcdctlContext) -> int:
@@ -85,9 +88,18 @@ def _comparison(line: str) -> Compare:
         raise CommandError(INVALID_INPUT, f"invalid txn compare request: {line}") from None
 
 
+def _unquoted(word: str) -> str:
+    """Only a word that begins with a quote loses it, so JSON may be written as it is."""
+    if word[0] != '"':
+        return word[1:-1] if word[0] == "'" else word
+    try:
+        return str(orjson.loads(word))
+    except orjson.JSONDecodeError:
+        raise CommandError(INVALID_INPUT, f"invalid escape in {word}") from None
+
+
 def _operation(line: str) -> Op:
-    words, last, _ = split_words(line)
-    words = [*words, last] if last else words
+    words = [*map(_unquoted, _WORD.findall(line))]
     verb = "".join(words[:1])
     flags = OPERATIONS[verb].read(words) if verb in OPERATIONS else ParsedOptions()
     keys = [word.encode() for word in flags.rest]

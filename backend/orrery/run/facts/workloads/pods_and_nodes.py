@@ -196,8 +196,9 @@ class Workloads:
 
 
 def readiness(node: Mapping[str, Any]) -> Readiness:
-    """The status of a Node's Ready condition."""
-    return cast(Readiness, (find_condition(node, "Ready") or {}).get("status", "Unknown"))
+    """The status of a Node's Ready condition. The API server accepts any text there."""
+    status = (find_condition(node, "Ready") or {}).get("status")
+    return "True" if status == "True" else "False" if status == "False" else "Unknown"
 
 
 def containers_of(pod: Mapping[str, Any]) -> tuple[ContainerView, ...]:
