@@ -35,6 +35,10 @@ def test_the_values_that_have_caused_errors_cause_none():
         FieldEntry("probes", (0, "spec", "terminationGracePeriodSeconds"), 2**63 - 1),
         FieldEntry("node", (0, "status", "conditions", 0, "status"), "한글"),
         FieldEntry("access", (6, "lastTimestamp"), "9999-12-31T23:59:59-23:59"),  # its curl outlives the machine
+        CommandEntry(
+            """kubectl run p --image=nginx --overrides='{"spec": {"schedulerName": "none"}}' && """
+            """kubectl patch pod p --subresource=status -p '{"status": {"phase": "한글"}}'"""
+        ),
     ]
     refused = [
         FieldEntry("addresses", (4, "spec", "cidrs", 0), f"{digits}.30.0.0/24"), FieldEntry("web", cost, digits),

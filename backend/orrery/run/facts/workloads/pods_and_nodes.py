@@ -1,7 +1,7 @@
 """Pods and Nodes."""
 
 from collections.abc import Mapping
-from typing import Any, cast
+from typing import Any, get_args
 
 from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
@@ -101,7 +101,7 @@ class Workloads:
         actual, running = self._hosted.look(node, stored.name, uid_on_node(pod)) if node else (None, 0)
         return PodRecord(
             id=f"pod/{uid}", uid=uid, namespace=stored.namespace, name=stored.name, node=node,
-            phase=cast(PodPhase, dig(pod, "status", "phase", default="Pending")), status=pod_status(pod),
+            phase=_phase(pod), status=pod_status(pod),
             ready=pod_is_ready(pod), actual=actual, running=running,
             lost=bool(node) and self._readiness(node) == "Unknown",
             terminating=is_deleting(pod), ip=dig(pod, "status", "podIP"),
@@ -193,6 +193,12 @@ class Workloads:
                 if lease.name in host.processes:
                     process = host.processes[lease.name]
                     self._machines.set_leader(t_ns, process.id, process.alive and host.name == holder)
+
+
+def _phase(pod: Mapping[str, Any]) -> PodPhase:
+    """A Pod's phase. The API server accepts any text there."""
+    phase: PodPhase = dig(pod, "status", "phase", default="Pending")
+    return phase if phase in get_args(PodPhase) else "Unknown"
 
 
 def readiness(node: Mapping[str, Any]) -> Readiness:
