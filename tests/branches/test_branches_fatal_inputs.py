@@ -159,7 +159,7 @@ async def queue_inputs(main: Branch, how: str, after_s: int) -> None:
 async def expect_return(main: Branch) -> None:
     await until_async(lambda: main.state == "failed" or (main.state == "ready" and RETURNED in main.status.message))
     assert main.state == "ready", main.status.message
-    assert "작업 3개" in words(main.status.message).ko
+    assert "작업은 제거했으며" in words(main.status.message).ko
     assert [item.kind for item in main.folder.inputs()] == ["fault"]
     removed = [orjson.loads(line) for line in main.folder.left_out.read_bytes().splitlines()]
     assert [each["payload"]["name"] for each in removed] == ["before", "fatal", "after"]
