@@ -7,9 +7,10 @@ import re
 import tarfile
 import zlib
 from fnmatch import fnmatchcase
+from functools import cache, partial
 from io import BytesIO
 
-from orrery.kernel import SECOND
+from orrery.kernel import MILLISECOND, SECOND
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.portable import gzipped
 from orrery.userland.files.folders import parent_of
@@ -22,6 +23,7 @@ from orrery.userland.system.memory import OutOfMemory
 from orrery.userland.tools.call import ToolCall, operand_tool
 
 MAX_UNPACKED = 16 << 20
+_MEMBERS_AT_ONCE = 1_000  # then the cluster gets a turn
 _TOO_LARGE = f"out of memory: a simulated archive may hold at most {MAX_UNPACKED >> 20} MiB"
 _DAMAGED = (tarfile.TarError, OSError, EOFError, zlib.error)
 
@@ -80,6 +82,7 @@ def _is_excluded(call: ToolCall, name: str) -> bool:
 
 async def _create(call: ToolCall, folder: str, target: str) -> None:
     files, packed = call.files, BytesIO()
+    user_of, group_of = cache(partial(user_name, files)), cache(partial(group_name, files))
     if not call.rest:
         raise UsageError("refusing to create an empty archive")
     if any(name.startswith("/") for name in call.rest):
@@ -100,12 +103,14 @@ async def _create(call: ToolCall, folder: str, target: str) -> None:
                 member.type = {"d": tarfile.DIRTYPE, "l": tarfile.SYMTYPE}.get(status.kind, tarfile.REGTYPE)
                 member.size, member.mtime = len(data), call.changed_ns(path) // SECOND
                 member.uid, member.gid, member.mode = status.access
-                member.uname, member.gname = user_name(files, member.uid), group_name(files, member.gid)
+                member.uname, member.gname = user_of(member.uid), group_of(member.gid)
                 archive.addfile(member, BytesIO(data))
                 if "verbose" in call:
                     (call.io.err if target == "-" else call.out)(f"{member.name}{'/' * member.isdir()}\n")
                 if packed.tell() > MAX_UNPACKED:
                     raise OutOfMemory(_TOO_LARGE)
+                if len(archive.getmembers()) % _MEMBERS_AT_ONCE == 0:
+                    await call.shell.pause(MILLISECOND)
     await call.shell.handle(packed.tell())
     call.write(target, text_of(gzipped(packed.getvalue()) if "gzip" in call else packed.getvalue()))
 

@@ -19,6 +19,7 @@ Found = Iterator[tuple[Any, Path]]
 Scope = Mapping[str, Any]
 
 _defined = cache(parse)
+_PASSING_ON = 0.125  # steps for each result of a filter: in a long pipe, it passes hundreds of filters
 
 
 class JqEvaluation(JqBudget):
@@ -30,7 +31,9 @@ class JqEvaluation(JqBudget):
     def _run(self, tree: Tree, value: Any, path: Path, scope: Scope) -> Found:
         self.spend()
         try:
-            yield from getattr(self, f"_{tree[0]}")(value, path, scope, *tree[1:])
+            for found in getattr(self, f"_{tree[0]}")(value, path, scope, *tree[1:]):
+                self.left -= _PASSING_ON
+                yield found
         except (UsageError, PatternTooComplex):
             raise
         except (TypeError, ValueError, AttributeError, LookupError, OverflowError):

@@ -28,7 +28,7 @@ class JqBudget:
     """Counts the work of one command, which takes no virtual time."""
 
     def __init__(self) -> None:
-        self.left = MOST_STEPS
+        self.left: float = MOST_STEPS
 
     def spend(self, value: Any = None) -> None:
         self.left -= 1 + (len(value) // 64 if isinstance(value, str | list | dict) else 0)
