@@ -91,3 +91,17 @@ def test_grep_has_colours_only_on_a_terminal() -> None:
     io = Io(TerminalOutput(shown.append, 80, lambda use, text: shown.append(text)), shown.append, LineInput())
     lab.kernel.run(lab.shell().run("echo a pod | grep pod; echo a pod | grep pod | cat", io))
     assert "".join(shown) == "a \x1b[01;31mpod\x1b[0m\na pod\n"
+
+
+def test_a_result_of_jq_counts_for_each_filter_that_it_passes(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(values, "MOST_STEPS", 2_000)
+    lab = ShellLab("myapp")
+    assert lab.run("jq -n '[range(300)] | length'") == (0, "300\n")
+    assert "too much work" in lab.run(f"jq -n '[{'1 | ' * 100}range(300)] | length'")[1]
+
+
+def test_tar_lets_time_pass_while_it_packs_thousands_of_files() -> None:
+    lab, times = ShellLab("debian"), list[int]()
+    io = Io(lambda text: times.append(lab.kernel.now_ns), len, LineInput())
+    lab.kernel.run(lab.shell().run("cd /tmp; touch a; tar cvf b" + " a" * 1_100, io))
+    assert times[-1] > times[0]
