@@ -47,6 +47,7 @@ def test_the_values_that_have_caused_errors_cause_none():
         CommandEntry(f"ssh cp-1 etcdctl put a b --lease={'9' * 40}"),
         FormEntry("label", "", "host/worker-3", 0, "a" * 301),
         FaultEntry("/fault", {"fault": "crash-host", "host": "a" * 5_000}),
+        FaultEntry("/raft/timing", {"heartbeat_ms": 100, "election_ms": 1_000, "component": "a" * 5_000}),
         FaultEntry("/chaos", {"on": True, "seed": -1}),
     ]
     outcome = profile.run(1, 1, [*accepted, *refused])

@@ -5,11 +5,13 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from orrery.kernel import LocalizedText, localized
+from orrery.kernel.localized import Part
 from orrery.records.actions import ErrorDetail, ErrorReply
 from orrery.records.texts import localize
 
 JSON = "application/json"
 TEXT = "text/plain; charset=utf-8"
+LONGEST_QUOTE = 400
 
 UNEXPECTED = localized(
     "an unexpected error occurred; see the server's log",
@@ -72,10 +74,17 @@ def cannot_answer(error: Exception) -> str:
 
 
 def refuse(code: int, message: str, field: str = "") -> HttpReply:
+    if isinstance(message, LocalizedText) and message.parts:
+        message = message.filled({name: _shortened(part) for name, part in message.parts.items()})
     detail = ErrorDetail(
         message=str(message), told=localize(message) if isinstance(message, LocalizedText) else "", field=field
     )
     return HttpReply(ErrorReply(error=detail).model_dump_json().encode(), status=code)
+
+
+def _shortened(part: Part) -> Part:
+    """Cuts a very long value that a sentence quotes, so that the rest of the sentence can be seen."""
+    return f"{part[:LONGEST_QUOTE]}…" if type(part) is str and len(part) > LONGEST_QUOTE else part
 
 
 def refuse_field(path: Sequence[object], error: Mapping[str, Any]) -> HttpReply:

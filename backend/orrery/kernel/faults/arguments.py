@@ -10,7 +10,6 @@ from orrery.kernel.units import MILLISECOND
 
 Kind = Literal["name", "time", "share", "flag", "text", "groups"]
 LONGEST_TEXT = 200
-LONGEST_NAME = 63 + 1 + 253  # of a Pod with its namespace
 REQUIRED: Any = object()  # the default of an argument that has none
 
 
@@ -61,7 +60,7 @@ class Name(Argument):
     kind = "name"
 
     def problem(self, name: str, value: Any) -> str:
-        if _is_name(value):
+        if isinstance(value, str):
             return ""
         return localized("{argument} must be a name", "{argument}(은/는) 이름이어야 합니다.", argument=name)
 
@@ -142,7 +141,7 @@ class Groups(Argument):
 
     def problem(self, name: str, value: Any) -> str:
         if isinstance(value, list | tuple) and all(
-            isinstance(group, list | tuple) and all(map(_is_name, group)) for group in value
+            isinstance(group, list | tuple) and all(isinstance(host, str) for host in group) for group in value
         ):
             return ""
         return localized(
@@ -150,10 +149,6 @@ class Groups(Argument):
             "{argument}(은/는) 그룹의 목록이고, 각 그룹은 호스트 이름의 목록이어야 합니다.",
             argument=name,
         )
-
-
-def _is_name(value: Any) -> bool:
-    return isinstance(value, str) and len(value) <= LONGEST_NAME
 
 
 def _is_number(value: Any) -> bool:
