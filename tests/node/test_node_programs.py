@@ -24,9 +24,10 @@ from orrery.userland.tools.python import MAX_LENGTH
         (r"print('\ud800')", (1, 'Traceback (most recent call last):\n  File "<string>", line 1, in <module>\n'
                                  "UnicodeEncodeError: 'utf-8' codec can't encode character '\\ud800' in position 0: "
                                  "surrogates not allowed\n")),
-        ("import time\ntime.sleep(1e100)", (1, 'Traceback (most recent call last):\n  File "<string>", line 2, in '
-                                               "<module>\nOverflowError: timestamp too large to convert to C "
-                                               "_PyTime_t\n")),
+        ("from time import sleep\nsleep(1e100)", (
+            1, 'Traceback (most recent call last):\n  File "<string>", line 2, in <module>\n'
+            "OverflowError: timestamp too large to convert to C _PyTime_t\n",
+        )),
         ("print(" + "-" * 500 + "1)", (0, "python3: the simulation runs only simple programs, without deep nesting\n")),
         ("import json", (0, "python3: the simulation runs only simple programs, without import\n")),
         (f"print(len('ab' * {MAX_LENGTH}))", (0, "200000\n")),
