@@ -90,7 +90,8 @@
   });
 
   function scrolled(): void {
-    const now = scroller!.scrollTop;
+    if (!scroller) return; // a scroll event can arrive after the view has closed
+    const now = scroller.scrollTop;
     scrollTop = now;
     if (follow && now < goal - 2 && performance.now() - touchedMs < TOUCH_MS) follow = false;
   }

@@ -41,7 +41,8 @@
 
   let lastTop = 0;
   function scrolled(): void {
-    const { scrollTop, scrollHeight, clientHeight } = scroller!;
+    if (!scroller) return; // a scroll event can arrive after the view has closed
+    const { scrollTop, scrollHeight, clientHeight } = scroller;
     follows = scrollHeight - clientHeight - scrollTop < em || (follows && scrollTop >= lastTop);
     lastTop = scrollTop;
   }
