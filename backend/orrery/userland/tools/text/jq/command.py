@@ -112,5 +112,5 @@ async def _run(job: TextJob, tree: Tree, value: Any, scope: dict[str, Any], code
     except JqError as error:
         job.warn(f"jq: error (at <stdin>): {error}\n")
         code = 5
-    await job.work((MOST_STEPS - work.left) // 16)
+    await job.work(int((MOST_STEPS - work.left) // 16))
     return code
