@@ -55,6 +55,7 @@ def test_dropped_files_are_checked_and_a_fix_is_applied(stage):
 
 @pytest.mark.long
 def test_a_cell_plays_its_failure(stage):
+    stage.time.read_along()  # pressing End would skip the sentence
     drop(stage, text_of(workload("cart"), service("cart")))
     report_is_whole(stage)
     stage.part("check-cell-default/cart-0").click()
