@@ -24,7 +24,7 @@ from orrery.machinery.definitions import (
     resolve,
 )
 from orrery.machinery.encoding.go_fields import omitted_when_empty
-from orrery.machinery.time import format_micro_time, format_time, parse_time
+from orrery.machinery.time import format_micro_time, format_time, is_time, parse_time
 from orrery.machinery.wire import StatusCause, StatusError
 from orrery.machinery.workloads import pod_specs
 
@@ -200,21 +200,13 @@ def checker(name: str) -> Check:
         return lambda value: type(value) is str or (type(value) is int and _fits(value, "int32"))
     if name in (_TIME, _MICRO_TIME):
         pattern = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d" + (r"\.\d{6}" if name == _MICRO_TIME else "") + "Z")
-        return lambda value: type(value) is str and pattern.fullmatch(value) is not None and _is_time(value)
+        return lambda value: type(value) is str and pattern.fullmatch(value) is not None and is_time(value)
     if name in _OR_ELSE:
         return lambda value: type(value) is _OR_ELSE[name] or checker(_PROPS)(value)
     schema = definitions()[name]
     if schema.get("type") == "object" and schema.get("properties"):
         return _object_check(schema["properties"], omitted_when_empty(name))
     return _compile(schema)
-
-
-def _is_time(text: str) -> bool:
-    try:
-        parse_time(text)
-    except ValueError:
-        return False
-    return True
 
 
 def _compile(schema: Schema) -> Check:
