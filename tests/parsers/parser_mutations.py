@@ -1,4 +1,4 @@
-"""A Hypothesis strategy that changes valid examples into input that nobody has thought of."""
+"""A Hypothesis strategy that mutates valid examples."""
 
 import re
 from collections.abc import Sequence

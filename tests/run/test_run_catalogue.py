@@ -17,7 +17,7 @@ from orrery.kernel import SECOND, in_korean
 from orrery.records.offers import ActionRequest
 from orrery.run.menus.catalogue import ACTIONS, find_action, offers_for
 from orrery.run.menus.catalogue.subject import ClusterView
-from orrery.run.menus.clicks import Click
+from orrery.run.menus.clicks import Click, Clicks
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes.terminal import Screen
 from orrery.terminal.terminal import MAX_SINGLE_USE
@@ -232,6 +232,15 @@ def test_commands_that_wait_are_limited_and_can_be_stopped(shop):
     waiting[0].stop()
     assert [shop.finish(each.command).status for each in waiting] == [130, *[0] * (MAX_SINGLE_USE - 1)]
     assert shop.click("describe", CART).status == 0
+
+
+def test_a_subject_lists_its_actions_while_they_run(shop):
+    clicks = Clicks(shop)
+    click = clicks.start(ClusterView(shop), ActionRequest(action="describe", of=CART))
+    assert [each.number for each in clicks.running_on(CART)] == [click.command.session]
+    assert not clicks.running_on("cluster")
+    shop.finish(click.command)
+    assert not clicks.running_on(CART)
 
 
 def form(shop, name, of, /, **values):

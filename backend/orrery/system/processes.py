@@ -32,7 +32,7 @@ def start_child(command: Sequence[str], **options: Any) -> "subprocess.Popen[byt
 
 @contextmanager
 def tied_child(command: Sequence[str], **options: Any) -> "Iterator[subprocess.Popen[Any]]":
-    """Yields a process that ends with the block, and also if this process is killed."""
+    """Yields a child process that ends with the block, even if this process is killed."""
     with start_child(command, **options) as child, ExitStack() as ending:
         ending.callback(child.kill)
         if sys.platform != "win32":

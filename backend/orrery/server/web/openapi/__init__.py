@@ -4,7 +4,7 @@ docstrings    reads a route's summary, and the meaning of its parameters and sta
 handlers      finds the handlers of each route, and what they read and return
 document      combines these with the route table and the models' schemas
 
-A handler's docstring is written for people who call the route:
+A handler's docstring is the route's public description:
 
     Returns a chapter of the recording.
 

@@ -133,7 +133,7 @@ def _responses(method: str, rule: RouteRule, handler: Handler, schemas: "_Schema
 
 
 def _common_errors(method: str, rule: RouteRule, handler: Handler) -> Iterator[tuple[int, str]]:
-    """Yields the errors that follow from a route's rule and parameters, whatever its handler does."""
+    """Yields the errors that any route with this rule and these parameters can return."""
     if rule.need is not Need.LOOK:
         yield 403, "Your role does not allow this."
     if rule.need in (Need.ACT, Need.MAKE_BRANCH):
