@@ -5,7 +5,8 @@ from __future__ import annotations
 
 import base64
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections import ChainMap
+from collections.abc import Callable, Iterator, MutableMapping, Sequence
 from itertools import accumulate
 from typing import Any
 
@@ -22,6 +23,7 @@ _VERB = re.compile(r"%(-?)([0-9]*)([svdq])")
 _PRINTING = ("print", "printf", "println", "json", "base64decode")
 _NESTING = {"(": 1, ")": -1}
 _ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "\\": "\\", '"': '"'}
+_Variables = ChainMap[str, Any]  # one map for each open block
 
 
 class TemplateError(ValueError):
@@ -29,9 +31,11 @@ class TemplateError(ValueError):
 
 
 class _Block:
-    """A list of pieces: text, an action, or a nested block with its alternative."""
+    """A list of pieces: text, an action, or a nested block with its alternative. A block that `is_chained` begins with
+    `else`, and shares its `end` with the block around it."""
 
-    def __init__(self, keyword: str = "", pipeline: str = "") -> None:
+    def __init__(self, keyword: str = "", pipeline: str = "", *, is_chained: bool = False) -> None:
+        self.is_chained = is_chained
         self.keyword = keyword
         self.pipeline = pipeline
         self.body: list[Any] = []
@@ -50,10 +54,10 @@ class GoTemplate:
             f"the template takes more than {MAX_STEPS:,} steps, which is Orrery's limit: make it simpler"
         ))
         try:
-            return "".join(_run(self._root.body, document, {"$": document}, limit))
+            return "".join(_run(self._root.body, document, ChainMap({"$": document}), limit))
         except IndexError:
             raise TemplateError("template: output:1: unclosed left paren") from None
-        except (TypeError, ValueError) as problem:  # a function has got a wrong argument
+        except ValueError as problem:
             raise TemplateError(str(problem)) from None
 
 
@@ -83,10 +87,18 @@ def _parse(text: str) -> _Block:
             target = block.body
         elif keyword == "else":
             target = stack[-1].otherwise
+            if rest.strip():
+                keyword, _, rest = rest.strip().partition(" ")
+                if keyword not in ("if", "with"):
+                    raise TemplateError(f'template: output:1: unexpected "{keyword}" in else')
+                stack.append(_Block(keyword, rest.strip(), is_chained=True))
+                target.append(stack[-1])
+                target = stack[-1].body
         elif keyword == "end":
             if len(stack) == 1:
                 raise TemplateError("template: output:1: unexpected {{end}}")
-            stack.pop()
+            while stack.pop().is_chained:
+                pass
             target = stack[-1].otherwise if stack[-1].otherwise else stack[-1].body
         else:
             target.append(("do", action))
@@ -100,14 +112,15 @@ def _depth(words: Sequence[str]) -> int:
     return max(accumulate(_NESTING.get(word[0], 0) for word in words), default=0)
 
 
-def _run(pieces: Sequence[Any], dot: Any, names: dict[str, Any], limit: WorkLimit) -> Iterator[str]:
+def _run(pieces: Sequence[Any], dot: Any, names: _Variables, limit: WorkLimit) -> Iterator[str]:
     for piece in pieces:
         if isinstance(piece, str):
             yield _counted(piece, limit)
         elif isinstance(piece, tuple):
             words = _WORD.findall(piece[1])
             if len(words) > 1 and words[1] in (":=", "="):
-                names[words[0]] = _pipeline(words[2:], dot, names, limit)
+                scope = names if words[1] == ":=" else _scope_of(words[0], names)
+                scope[words[0]] = _pipeline(words[2:], dot, names, limit)
             else:
                 yield _counted(_text(_pipeline(words, dot, names, limit)), limit)
         elif piece.keyword == "range":
@@ -115,7 +128,14 @@ def _run(pieces: Sequence[Any], dot: Any, names: dict[str, Any], limit: WorkLimi
         else:
             value = _pipeline(_WORD.findall(piece.pipeline), dot, names, limit)
             inner = value if piece.keyword == "with" and value else dot
-            yield from _run(piece.body if value else piece.otherwise, inner, dict(names), limit)
+            yield from _run(piece.body if value else piece.otherwise, inner, names.new_child(), limit)
+
+
+def _scope_of(name: str, names: _Variables) -> MutableMapping[str, Any]:
+    for scope in names.maps:
+        if name in scope:
+            return scope
+    raise TemplateError(f'template: output:1: undefined variable "{name}"')
 
 
 def _counted(text: str, limit: WorkLimit) -> str:
@@ -123,7 +143,7 @@ def _counted(text: str, limit: WorkLimit) -> str:
     return text
 
 
-def _range(block: _Block, dot: Any, names: dict[str, Any], limit: WorkLimit) -> Iterator[str]:
+def _range(block: _Block, dot: Any, names: _Variables, limit: WorkLimit) -> Iterator[str]:
     words = _WORD.findall(block.pipeline)
     variables: list[str] = []
     if ":=" in words:
@@ -136,9 +156,9 @@ def _range(block: _Block, dot: Any, names: dict[str, Any], limit: WorkLimit) -> 
     elif isinstance(value, list):
         pairs = list(enumerate(value))
     if not pairs:
-        yield from _run(block.otherwise, dot, dict(names), limit)
+        yield from _run(block.otherwise, dot, names.new_child(), limit)
     for key, item in pairs:
-        inner = dict(names)
+        inner = names.new_child()
         if len(variables) == 2:
             inner[variables[0]] = key
         if variables:
@@ -146,7 +166,7 @@ def _range(block: _Block, dot: Any, names: dict[str, Any], limit: WorkLimit) -> 
         yield from _run(block.body, item, inner, limit)
 
 
-def _pipeline(words: Sequence[str], dot: Any, names: dict[str, Any], limit: WorkLimit) -> Any:
+def _pipeline(words: Sequence[str], dot: Any, names: _Variables, limit: WorkLimit) -> Any:
     commands: list[list[str]] = [[]]
     depth = 0
     for word in words:
@@ -161,7 +181,7 @@ def _pipeline(words: Sequence[str], dot: Any, names: dict[str, Any], limit: Work
     return value
 
 
-def _command(words: Sequence[str], dot: Any, names: dict[str, Any], piped: list[Any], limit: WorkLimit) -> Any:
+def _command(words: Sequence[str], dot: Any, names: _Variables, piped: list[Any], limit: WorkLimit) -> Any:
     if not words:
         raise TemplateError("missing value for command")
     arguments: list[Any] = []
@@ -189,22 +209,27 @@ def _command(words: Sequence[str], dot: Any, names: dict[str, Any], piped: list[
         _counted(_text(each), limit)
     if function is _printf and arguments and isinstance(arguments[0], str):
         limit.spend(sum(abs(_width(verb) or 0) for verb in _VERB.finditer(arguments[0])) // 16)
-    return function(*arguments)
+    try:
+        return function(*arguments)
+    except (TypeError, IndexError):
+        raise TemplateError(f"error calling {words[0]}: wrong number or type of arguments") from None
 
 
-def _operand(word: str, dot: Any, names: dict[str, Any]) -> Any:
+def _operand(word: str, dot: Any, names: _Variables) -> Any:
     if word[0] == '"':
         return re.sub(r"\\(.)", lambda match: _ESCAPES.get(match.group(1), match.group(1)), word[1:-1])
     if word[0] == "`":
         return word[1:-1]
     if re.fullmatch(r"-?[0-9]+", word):
         return parse_int(word)
+    if re.fullmatch(r"-?[0-9]+\.[0-9]+", word):
+        return float(word)
     if word in ("true", "false", "nil"):
         return {"true": True, "false": False}.get(word)
     head, _, path = word.partition(".")
     if head and not head.startswith("$"):
         raise TemplateError(f'template: output:1: function "{head}" not defined')
-    value = names.get(head) if head else dot
+    value = _scope_of(head, names)[head] if head else dot
     for field in path.split(".") if path else ():
         value = value.get(field) if isinstance(value, dict) else None
     return value
@@ -220,6 +245,13 @@ def _text(value: Any) -> str:
     if isinstance(value, list):
         return f"[{' '.join(_text(item) for item in value)}]"
     return str(value)
+
+
+def _decoded(text: str) -> str:
+    try:
+        return base64.b64decode(text).decode(errors="replace")
+    except ValueError:
+        raise TemplateError("error calling base64decode: illegal base64 data") from None
 
 
 def _index(value: Any, *keys: Any) -> Any:
@@ -265,5 +297,5 @@ _FUNCTIONS: dict[str, Callable[..., Any]] = {
     "and": lambda *values: next((value for value in values if not value), values[-1]),
     "or": lambda *values: next((value for value in values if value), values[-1]),
     "exists": lambda value, *keys: _index(value, *keys) is not None,
-    "base64decode": lambda text: base64.b64decode(text).decode(), "json": compact_json,
+    "base64decode": _decoded, "json": compact_json,
 }
