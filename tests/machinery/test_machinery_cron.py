@@ -38,6 +38,12 @@ def test_next_times(schedule: str, expected: list[str]) -> None:
     assert times(schedule, "2026-07-03T17:00:00") == expected
 
 
+@pytest.mark.parametrize("start", ["0001-01-01T00:00:00+23:59", "9999-12-31T23:59:59-23:59"])
+def test_a_schedule_goes_on_beyond_the_first_and_last_dates(start: str) -> None:
+    unix_s = int(datetime.fromisoformat(start).timestamp())
+    assert parse_schedule("@daily").after(unix_s) == (unix_s // 86_400 + 1) * 86_400
+
+
 def test_local_times_that_do_not_exist_are_skipped_and_double_ones_match_twice() -> None:
     """New York's clocks went forward at 2:00 on 8 March 2026, and go back at 2:00 on 1 November."""
     zone = "America/New_York"

@@ -100,10 +100,13 @@ class CronJobController(Controller):
     def _seen(self, cron_job: Document, jobs: list[Document], deleted: list[Document]) -> Document:
         """The status after a look at the Jobs: which ones are active, and when the last one succeeded."""
         status: Document = dict(cron_job.get("status") or {})
-        active = {each["uid"]: each for each in status.get("active") or ()}
+        active: dict[str, Document] = {}
         there = {uid_of(job): job for job in jobs}
-        for uid in [uid for uid in active if uid not in there]:
-            self._event(cron_job, "MissingJob", f"Active job went missing: {active.pop(uid)['name']}")
+        for each in status.get("active") or ():  # all fields of a reference are optional
+            if each.get("uid") in there and each.get("name") == name_of(there[each["uid"]]):
+                active[each["uid"]] = each
+            else:
+                self._event(cron_job, "MissingJob", f"Active job went missing: {each.get('name', '')}")
         for uid, job in there.items():
             if not is_job_finished(job):
                 if uid not in active:

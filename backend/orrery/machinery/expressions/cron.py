@@ -24,6 +24,7 @@ _NAMED = {
     "@daily": "0 0 * * *", "@midnight": "0 0 * * *", "@hourly": "0 * * * *",
 }
 _MAX_YEARS = 5  # a schedule without a match in so many years has none, such as 31 February
+_CYCLE_S = 146_097 * 86_400  # dates and weekdays repeat after 400 years
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +58,10 @@ class Schedule:
         """The first time after this one, in unix seconds; None if there is none."""
         if self.every_s:
             return unix_s + self.every_s
+        cycles = unix_s // _CYCLE_S
+        if shift_s := (cycles - max(-2, min(cycles, 2))) * _CYCLE_S:  # Python's dates reach only from year 1 to 9999
+            found = self.after(unix_s - shift_s, zone)
+            return None if found is None else found + shift_s
         at = unix_s - unix_s % 60 + 60
         last = utc_time(at).astimezone(zone).year + _MAX_YEARS
         while (local := utc_time(at).astimezone(zone)).year <= last:
