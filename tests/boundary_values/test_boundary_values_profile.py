@@ -8,7 +8,7 @@ from samples import one_in
 
 from orrery.boundary_values import page, profile
 from orrery.boundary_values.drawing import random_entries
-from orrery.boundary_values.entries import CommandEntry, FaultEntry, FieldEntry, FormEntry, apply
+from orrery.boundary_values.entries import CommandEntry, FaultEntry, FieldEntry, FormEntry, StatusEntry, apply
 from orrery.boundary_values.fields import sample, sample_names
 from orrery.boundary_values.world import config_of
 from orrery.cli.application import run
@@ -35,10 +35,9 @@ def test_the_values_that_have_caused_errors_cause_none():
         FieldEntry("probes", (0, "spec", "terminationGracePeriodSeconds"), 2**63 - 1),
         FieldEntry("node", (0, "status", "conditions", 0, "status"), "한글"),
         FieldEntry("access", (6, "lastTimestamp"), "9999-12-31T23:59:59-23:59"),  # its curl outlives the machine
-        CommandEntry(
-            """kubectl run p --image=nginx --overrides='{"spec": {"schedulerName": "none"}}' && """
-            """kubectl patch pod p --subresource=status -p '{"status": {"phase": "한글"}}'"""
-        ),
+        StatusEntry("node", (4, "status", "phase"), "한글"),
+        StatusEntry("cron-job", (0, "status", "active", 0, "kind"), "a"),
+        StatusEntry("cron-job", (0, "status", "lastScheduleTime"), "9999-12-31T23:59:59Z"),
     ]
     refused = [
         FieldEntry("addresses", (4, "spec", "cidrs", 0), f"{digits}.30.0.0/24"), FieldEntry("web", cost, digits),

@@ -4,8 +4,8 @@ from functools import cache
 from typing import Any
 
 from orrery.boundary_values import values
-from orrery.boundary_values.entries import CommandEntry, Entry, FaultEntry, FieldEntry, FormEntry
-from orrery.boundary_values.fields import all_fields, sample, sample_commands, sample_names
+from orrery.boundary_values.entries import CommandEntry, Entry, FaultEntry, FieldEntry, FormEntry, StatusEntry
+from orrery.boundary_values.fields import all_fields, sample, sample_commands, sample_names, status_fields
 from orrery.boundary_values.world import LAST, SPARE
 from orrery.kernel import RandomStream
 from orrery.machinery.resources import by_kind
@@ -13,7 +13,7 @@ from orrery.records.actions import FaultArgument
 from orrery.run.menus.catalogue import ACTIONS
 from orrery.run.menus.fault_definitions import fault_definitions
 
-FIELDS, FORMS, COMMANDS, FAULTS = 32, 8, 5, 5  # entries of one seed
+FIELDS, STATUSES, FORMS, COMMANDS, FAULTS = 27, 5, 8, 5, 5  # entries of one seed
 _TYPED = (
     tuple(str(each) for each in (*values.INT32, 10_000, *values.INT64)),
     tuple(str(each) for each in (*values.QUANTITIES, "1 GB", "512", *values.PERCENTAGES)),
@@ -35,7 +35,8 @@ _SETTINGS: dict[str, dict[str, Any]] = {
 def random_entries(seed: int) -> list[Entry]:
     random = RandomStream(seed, "values")
     return [
-        *(_field_entry(random) for _ in range(FIELDS)), *(_form_entry(random) for _ in range(FORMS)),
+        *(_field_entry(random) for _ in range(FIELDS)), *(_status_entry(random) for _ in range(STATUSES)),
+        *(_form_entry(random) for _ in range(FORMS)),
         *(CommandEntry(random.choice([*values.like(random.choice(sample_commands()))])) for _ in range(COMMANDS)),
         *(_setting_entry(random) if random.chance(0.2) else _fault_entry(random) for _ in range(FAULTS)),
     ]
@@ -50,6 +51,11 @@ def _field_entry(random: RandomStream) -> FieldEntry:
         places = [each for each in places if each.added == fewest]
     field = random.choice(places)
     return FieldEntry(field.sample, field.path, random.choice(field.values), is_edit=random.chance(0.25))
+
+
+def _status_entry(random: RandomStream) -> StatusEntry:
+    field = random.choice(random.choice([*status_fields().values()]))
+    return StatusEntry(field.sample, field.path, random.choice(field.values))
 
 
 def _form_entry(random: RandomStream) -> FormEntry:

@@ -1,11 +1,13 @@
 """Entries: one value in one place. Each prints as the Python expression that makes it."""
 
 import json
+import shlex
 from dataclasses import dataclass
 from typing import Any
 
 from orrery.boundary_values.fields import NAME, Document, FieldPath, sample, set_field
 from orrery.boundary_values.page import SimulatedPage
+from orrery.machinery.resources import by_kind
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +30,29 @@ class FieldEntry:
             return False
         apply(page, documents[number + 1:], name)
         return True
+
+
+@dataclass(frozen=True, slots=True)
+class StatusEntry:
+    """Sets one field in the status of a running sample's object, with kubectl."""
+
+    sample: str
+    path: FieldPath
+    value: object
+
+    def enter(self, page: SimulatedPage, name: str) -> bool:
+        """Returns whether the changed status is accepted."""
+        document = json.loads(json.dumps(sample(self.sample)[int(self.path[0])]).replace(NAME, name))
+        if (resource := by_kind(document["apiVersion"], document["kind"])) is None:
+            return False
+        plural, named = resource.plural, document["metadata"]["name"]
+        namespace = document["metadata"].get("namespace", "default") if resource.namespaced else ""
+        if (shown := page.get("/object", resource=plural, namespace=namespace, name=named)) is None:
+            return False
+        set_field([shown["object"]], (0, *self.path[1:]), self.value)
+        patch = json.dumps({"status": shown["object"]["status"]})
+        words = ["kubectl", "patch", plural, named, f"--namespace={namespace}", "--subresource=status", "--type=merge"]
+        return page.type(shlex.join([*words, "-p", patch])) == 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,7 +103,7 @@ class CommandEntry:
         return page.type(self.line.replace(NAME, name)) == 0
 
 
-Entry = FieldEntry | FormEntry | CommandEntry | FaultEntry
+Entry = FieldEntry | StatusEntry | FormEntry | CommandEntry | FaultEntry
 
 
 def apply(page: SimulatedPage, documents: list[Document], name: str) -> bool:

@@ -1,6 +1,6 @@
 """The samples, and the fields that each has or may have according to Kubernetes' schemas."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -16,6 +16,7 @@ FieldPath = tuple[str | int, ...]
 FOLDER = Path(__file__).parent / "samples"
 NAME = "NAME"
 _MOST_ADDED = 2  # levels of objects that a sample lacks
+_MOST_IN_STATUS = 4  # as deep as the exit code of a container
 _BY_TYPE: dict[str, tuple[object, ...]] = {
     "int32": values.INT32, "int64": values.INT64, "double": values.NUMBERS, "Quantity": values.QUANTITIES,
     "IntOrString": (*values.INT32, *values.PERCENTAGES, "", "가"), "Time": values.TIMES,
@@ -55,13 +56,21 @@ def sample_commands() -> list[str]:
 @cache
 def all_fields() -> dict[str, list[SampleField]]:
     """Returns the fields of all samples, grouped by their names."""
-    found: dict[str, list[SampleField]] = {}
-    for name in sample_names():
-        for number, document in enumerate(sample(name)):
-            schema = schema_for(document["apiVersion"], document["kind"])
-            for field in _fields(name, document["kind"], (number,), document, schema, 0):
-                found.setdefault(field.name, []).append(field)
-    return found
+    return _by_name(
+        field for name, number, document, schema in _documents()
+        for field in _fields(name, document["kind"], (number,), document, schema, 0)
+    )
+
+
+@cache
+def status_fields() -> dict[str, list[SampleField]]:
+    """Returns the fields that the samples' objects may have in `status`, grouped by their names."""
+    return _by_name(
+        field for name, number, _, schema in _documents() if "status" in resolve(schema or {}).get("properties", ())
+        for field in _fields(
+            name, "status", (number, "status"), None, inner_schema(schema, "status"), _MOST_ADDED - _MOST_IN_STATUS
+        )
+    )
 
 
 def set_field(documents: list[Document], path: FieldPath, value: object) -> None:
@@ -74,6 +83,19 @@ def set_field(documents: list[Document], path: FieldPath, value: object) -> None
             _put(place, key, _smallest(schema))
         place = place[key]
     _put(place, path[-1], value)
+
+
+def _documents() -> Iterator[tuple[str, int, Document, Schema | None]]:
+    for name in sample_names():
+        for number, document in enumerate(sample(name)):
+            yield name, number, document, schema_for(document["apiVersion"], document["kind"])
+
+
+def _by_name(fields: Iterable[SampleField]) -> dict[str, list[SampleField]]:
+    found: dict[str, list[SampleField]] = {}
+    for field in fields:
+        found.setdefault(field.name, []).append(field)
+    return found
 
 
 def _fields(
@@ -98,9 +120,10 @@ def _fields(
 
 
 def _keys(schema: Schema | None, value: Document | None) -> list[str]:
-    """Returns the keys that an object has or may have. A client cannot set most of `status`, so that is not added."""
+    """Returns the keys that an object has or may have. Applying a document does not set its `status`."""
     resolved = resolve(schema or {})
-    possible = [key for key in resolved.get("properties", ()) if key not in ("status", "managedFields")]
+    left_out = ("status", "managedFields") if "apiVersion" in (value or ()) else ("managedFields",)
+    possible = [key for key in resolved.get("properties", ()) if key not in left_out]
     if isinstance(of_map := resolved.get("additionalProperties"), dict):
         possible = [*_RESOURCE_NAMES] if type_name(of_map) == "Quantity" else ["key"]
     return [key for key in dict.fromkeys([*(value or ()), *possible]) if key not in ("apiVersion", "kind")]
