@@ -153,6 +153,13 @@ def test_errors_match_those_of_kubernetes(kubectl: Kubectl) -> None:
     assert "already exists" in kubectl.fails("create", "configmap", "twice", "--from-literal=a=1")
 
 
+def test_korean_text_survives_in_headers(kubectl: Kubectl) -> None:
+    odd = WEB.replace("{containerPort: 80}", '{containerPort: 80, hostIP: "한글\\n값"}')
+    warned = kubectl.run("create", "--dry-run=server", "--namespace=kube-public", "-f", "-", text=odd)
+    assert warned.returncode == 0 and "Warning:" in warned.stderr and "한글" in warned.stderr
+    assert 'User "학생" cannot list' in kubectl.fails("get", "pods", "--as=학생")
+
+
 def test_cordon_and_drain_move_pods_elsewhere(kubectl: Kubectl) -> None:
     kubectl.ok("create", "deployment", "movers", "--image=nginx:1.27", "--replicas=4")
     kubectl.ok("rollout", "status", "deployment/movers", KUBECTL_TIMEOUT)

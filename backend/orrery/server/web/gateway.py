@@ -18,6 +18,7 @@ from orrery.server.branches.connection import RunCall, RunCallFailed, RunLost
 from orrery.server.branches.run_manager import NotReady
 from orrery.server.web.access.log import note
 from orrery.server.web.client_certificates import CERTIFICATE
+from orrery.server.web.headers import packed, unpacked
 from orrery.server.web.kubeconfig import BRANCHES, person_name, token_for
 from orrery.server.web.pki import name_in
 from orrery.server.web.streams.server import StreamServer
@@ -138,10 +139,10 @@ class Gateway:
     def _call(self, operation: str, branch: str, person: str, scope: Scope, **more: object) -> RunCall:
         """Passes a request on, without our own credentials. Raises RunLost, NotReady, LookupError."""
         certificate = "" if self._is_owner(scope, branch) else scope.get(CERTIFICATE, "")
-        headers = [
-            [key.decode("latin-1"), value.decode("latin-1")] for key, value in scope["headers"]
+        headers = unpacked(
+            (key, value) for key, value in scope["headers"]
             if key.lower() != b"authorization" or not self._is_known(value, branch)
-        ]
+        )
         used = self._branch(branch)
         used.usage.note_use()
         return used.connection.call(operation, {
@@ -227,7 +228,7 @@ async def _relay(call: RunCall, send: Send) -> None:
                 continue
             has_begun = True
             status, headers = item
-            await send({"type": "http.response.start", "status": status, "headers": _packed(headers)})
+            await send({"type": "http.response.start", "status": status, "headers": packed(headers)})
     except (RunCallFailed, RunLost):
         pass
     if has_begun:
@@ -258,12 +259,8 @@ async def _read(receive: Receive) -> bytes | None:
 
 async def _answer(send: Send, response: ApiResponse, more_headers: Sequence[tuple[bytes, bytes]] = ()) -> None:
     status, headers, body = encoded(response)
-    await send({"type": "http.response.start", "status": status, "headers": [*_packed(headers), *more_headers]})
+    await send({"type": "http.response.start", "status": status, "headers": [*packed(headers), *more_headers]})
     await send({"type": "http.response.body", "body": body})
-
-
-def _packed(headers: list[list[str]]) -> list[tuple[bytes, bytes]]:
-    return [(key.encode("latin-1"), value.encode("latin-1")) for key, value in headers]
 
 
 async def _lifespan(receive: Receive, send: Send) -> None:

@@ -7,6 +7,7 @@ from typing import Any, Protocol
 from orrery.machinery.encoding.streams import ERROR
 from orrery.runner.kubernetes_requests import encoded, failure
 from orrery.server.branches.connection import RunCall, RunCallFailed, RunLost
+from orrery.server.web.headers import packed
 from orrery.server.web.streams.channels import PROTOCOLS, CommandChannels
 from orrery.server.web.streams.forwards import CHANNELS, SPDY, ChannelForwards, SpdyForwards
 
@@ -44,8 +45,7 @@ class StreamServer:
 
     async def refuse(self, status: int, headers: list[list[str]], body: bytes) -> None:
         """Answers without accepting the websocket."""
-        packed = [(key.encode("latin-1"), value.encode("latin-1")) for key, value in headers]
-        await self._send({"type": "websocket.http.response.start", "status": status, "headers": packed})
+        await self._send({"type": "websocket.http.response.start", "status": status, "headers": packed(headers)})
         await self._send({"type": "websocket.http.response.body", "body": body})
 
     async def serve(self, begin: Callable[[], RunCall], closing: asyncio.Event) -> None:
