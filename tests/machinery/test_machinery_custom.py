@@ -71,6 +71,7 @@ def test_a_valid_definition_passes() -> None:
             {"properties": {"a": {"type": "object", "x-kubernetes-map-type": "foo"}}},
             'x-kubernetes-map-type: Unsupported value: "foo": supported values: "atomic", "granular"',
         ),
+        ({"$schema": "a"}, "$schema is not supported"),
         ({"$ref": "#/x"}, "$ref: Forbidden: $ref is not supported"),
         ({"anyOf": [{"type": "string"}]}, "anyOf[0].type: Forbidden: must be empty to be structural"),
         ({"allOf": [{"$ref": "#/other"}]}, "allOf[0].$ref: Forbidden: $ref is not supported"),

@@ -54,7 +54,7 @@ def test_a_quantity_is_parsed_exactly_and_has_one_canonical_form(
     assert (quantity.milli(text), quantity.units(text), quantity.canonical(text)) == (milli, units, canonical)
 
 
-@pytest.mark.parametrize("text", ["", "abc", "1.2.3", "--1", "1 Gi", "1Xi", "1m5", "1e", "1e99999", " 1", "9" * 5000])
+@pytest.mark.parametrize("text", ["", "abc", "1.2.3", "--1", "1 Gi", "1Xi", "1m5", "1e", " 1", "9" * 5000])
 def test_an_invalid_quantity_is_rejected(text: str) -> None:
     assert not quantity.is_valid(text)
     with pytest.raises(ValueError, match=r"quantities must match|unable to parse quantity's suffix"):
@@ -132,6 +132,11 @@ def test_every_result_can_be_read_again(text: str) -> None:
     assert all(map(quantity.is_valid, results))
 
 
-def test_a_quantity_above_the_limit_is_refused() -> None:
+@pytest.mark.parametrize("text", ["21e100", "1e300", "0.001e999999999"])
+def test_a_quantity_above_the_limit_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match="above 1e100"):
-        quantity.nano("21e100")
+        quantity.nano(text)
+
+
+def test_a_tiny_quantity_is_rounded_up() -> None:
+    assert [quantity.nano(text) for text in ("1e-101", "999e-999999999", "0e999")] == [1, 1, 0]

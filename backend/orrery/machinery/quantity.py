@@ -15,6 +15,7 @@ Format = Literal["DecimalSI", "BinarySI", "DecimalExponent"]
 _NANO = 10**9
 _LONGEST = 128  # characters; the canonical form of every value fits
 _LARGEST = 10**100 * _NANO  # a larger quantity is refused, and a sum stops here
+_FARTHEST = 2 * _LONGEST  # beyond this power of ten, any digits are too large or are rounded up to 1n
 _LARGEST_BINARY = (2**63 - 1) * _NANO
 _PATTERN = re.compile(r"([+-]?)([0-9]*\.?[0-9]*)([eEinumkKMGTP]*)([+-]?[0-9]*)")
 _DECIMAL_POWERS = {"n": -9, "u": -6, "m": -3, "": 0, "k": 3, "M": 6, "G": 9, "T": 12, "P": 15, "E": 18}
@@ -51,8 +52,9 @@ def _parse(text: str) -> tuple[int, Format]:
         raise ValueError(SUFFIX_ERROR)
     if not whole and not fraction and (power < -9 or shift > 40):  # without digits it is 0, except beyond 64 bits
         raise ValueError(NUMBER_ERROR)
-    if abs(power) > 100:
+    if abs(power) >= 2**63:
         raise ValueError(SUFFIX_ERROR)
+    power = max(-_FARTHEST, min(power, _FARTHEST))
     scaled = (digits << shift) * _NANO
     value = scaled * 10**power if power >= 0 else _ceil_div(scaled, 10**-power)
     if form == "BinarySI":

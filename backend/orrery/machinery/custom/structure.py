@@ -13,7 +13,7 @@ from orrery.machinery.expressions import regex
 from orrery.machinery.validation.causes import forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
 
-_UNSUPPORTED = ("id", "additionalItems", "patternProperties", "definitions", "dependencies", "$ref")
+_UNSUPPORTED = ("id", "additionalItems", "patternProperties", "definitions", "dependencies", "$ref", "$schema")
 _TYPES = ("array", "boolean", "integer", "number", "object", "string")
 _DEEPEST = 64
 _LIST_TYPE, _MAP_TYPE, _KEYS = "x-kubernetes-list-type", "x-kubernetes-map-type", "x-kubernetes-list-map-keys"

@@ -152,7 +152,7 @@ def _number(text: str, field: _Field) -> int:
 def _integer(text: str) -> int:
     if re.fullmatch(r"-[0-9]+", text):
         raise ValueError(f"negative number ({text}) not allowed: {text}")
-    if not re.fullmatch(r"\+?[0-9]{1,9}", text):
+    if not re.fullmatch(r"\+?[0-9]{1,18}", text):
         raise ValueError(f'failed to parse int from {text}: strconv.Atoi: parsing "{text}": invalid syntax')
     return int(text)
 
