@@ -21,6 +21,13 @@ def test_a_long_log_grows_on_and_only_its_end_can_be_read() -> None:
         assert code and NOT_KEPT in printed, line
 
 
+def test_tar_keeps_a_name_that_is_not_utf_8() -> None:
+    packed = r"""cd /tmp; mkdir a b; touch "a/$(printf '\260\372')"; tar cf t a"""
+    assert ShellLab().run(f"{packed}; tar xf t -C b; ls b/a | base64; head -c 516 t | tail -c 4 | base64") == (
+        0, "sPoK\nYS+w+g==\n"
+    )
+
+
 def test_a_file_that_is_made_longer_does_not_pass_for_zeros() -> None:
     code, printed = ShellLab().run("cd /tmp; echo data > a; truncate -s 2M a; head -c 4 a")
     assert code == 1 and NOT_KEPT in printed

@@ -40,7 +40,7 @@ class ByteReader:
 
 def text_of(data: bytes) -> str:
     """The text for these bytes."""
-    return ByteReader().read(data, last=True)
+    return data.decode() if data.isascii() else ByteReader().read(data, last=True)
 
 
 def bytes_of(text: str) -> bytes:

@@ -7,6 +7,7 @@ import tarfile
 from dataclasses import replace
 from io import BytesIO
 
+from orrery.machinery.encoding import tar_files
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import PODS
@@ -79,13 +80,13 @@ async def _upload(remote: _Container, files: ReadableFiles, source: str, path: s
     except Failure:
         folder, name = posixpath.split(posixpath.normpath(path))
     packed = BytesIO()
-    with tarfile.open(fileobj=packed, mode="w", format=tarfile.GNU_FORMAT) as archive:
+    with tar_files.writing(packed) as archive:
         for rest, mode, is_folder in found:
             if (text := "" if is_folder else files.get(source + rest)) is None:
                 raise error(f"open {source}{rest}: it cannot be read")
             member, data = tarfile.TarInfo(name + rest), bytes_of(text)
             member.type, member.mode, member.size = tarfile.DIRTYPE if is_folder else tarfile.REGTYPE, mode, len(data)
-            archive.addfile(member, BytesIO(data))
+            tar_files.add(archive, member, data)
             if packed.tell() > MAX_UNPACKED:
                 raise error(f"a simulated copy may hold at most {MAX_UNPACKED >> 20} MiB")
     await remote.output(["tar", "-xmf", "-", *(["-C", folder] if folder else [])], text_of(packed.getvalue()))
@@ -93,8 +94,8 @@ async def _upload(remote: _Container, files: ReadableFiles, source: str, path: s
 
 def _unpack(kubectl: Kubectl, files: ReadableFiles, text: str, path: str, target: str) -> None:
     top = posixpath.normpath(path).lstrip("/") or "."
-    with tarfile.open(fileobj=BytesIO(bytes_of(text)), mode="r:") as archive:
-        for member in archive:
+    with tar_files.reading(bytes_of(text)) as archive:
+        for member in tar_files.members(archive):
             rest = posixpath.relpath(f"/{member.name}", f"/{top}")
             local = posixpath.normpath(posixpath.join(target, rest))
             if rest.split("/")[0] == "..":

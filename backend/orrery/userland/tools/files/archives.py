@@ -11,6 +11,7 @@ from functools import cache, partial
 from io import BytesIO
 
 from orrery.kernel import MILLISECOND, SECOND
+from orrery.machinery.encoding import tar_files
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.portable import gzipped
 from orrery.userland.files.folders import parent_of
@@ -55,8 +56,8 @@ async def tar(call: ToolCall) -> None:
         data, wanted = bytes_of(text), {each.rstrip("/"): False for each in call.rest}
         try:
             data = _unpacked(data) if data[:2] == b"\x1f\x8b" else data
-            with tarfile.open(fileobj=BytesIO(data), mode="r:") as archive:
-                for member in archive:
+            with tar_files.reading(data) as archive:
+                for member in tar_files.members(archive):
                     named = [each for each in wanted if f"{member.name}/".startswith(f"{each}/")]
                     wanted |= dict.fromkeys(named, True)
                     if (named or not wanted) and not _is_excluded(call, member.name):
@@ -87,7 +88,7 @@ async def _create(call: ToolCall, folder: str, target: str) -> None:
         raise UsageError("refusing to create an empty archive")
     if any(name.startswith("/") for name in call.rest):
         call.io.err("tar: removing leading '/' from member names\n")
-    with tarfile.open(fileobj=packed, mode="w", format=tarfile.GNU_FORMAT) as archive:
+    with tar_files.writing(packed) as archive:
         for name in call.rest:
             top = name if name.startswith("/") else f"{folder}/{name}"
             for path in files.walk(top):
@@ -104,7 +105,7 @@ async def _create(call: ToolCall, folder: str, target: str) -> None:
                 member.size, member.mtime = len(data), call.changed_ns(path) // SECOND
                 member.uid, member.gid, member.mode = status.access
                 member.uname, member.gname = user_of(member.uid), group_of(member.gid)
-                archive.addfile(member, BytesIO(data))
+                tar_files.add(archive, member, data)
                 if "verbose" in call:
                     (call.io.err if target == "-" else call.out)(f"{member.name}{'/' * member.isdir()}\n")
                 if packed.tell() > MAX_UNPACKED:
