@@ -20,6 +20,7 @@ from orrery.etcd.client import Client
 from orrery.etcd.errors import EtcdError
 from orrery.etcd.requests.kv import prefix_end
 from orrery.kernel import MINUTE, NO_CAUSE, SECOND, Event, sleep
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.priorities import SYSTEM_CLASSES
 from orrery.machinery.resources import (
@@ -136,7 +137,7 @@ async def _renew(etcd: Client, lease: int, address: str, ttl_s: int) -> int:
 async def _reconcile(registry: ObjectRegistry, port_number: int, *, serializable: bool) -> None:
     prefix = MASTER_LEASES.encode()
     found = await registry.storage.etcd.range(prefix, prefix_end(prefix), serializable=serializable, quiet=True)
-    addresses = [kv.key.decode().removeprefix(MASTER_LEASES) for kv in found.kvs]
+    addresses = [text_of(kv.key).removeprefix(MASTER_LEASES) for kv in found.kvs]
     port = {"name": "https", "port": port_number, "protocol": "TCP"}
     subsets = [{"addresses": [{"ip": ip} for ip in addresses], "ports": [port]}]
     await _write(registry, ENDPOINTS, {"metadata": _metadata(), "subsets": subsets})

@@ -23,6 +23,7 @@ from orrery.etcd.errors import OUT_OF_RANGE, EtcdError, future_revision
 from orrery.etcd.requests.kv import KeyValue, RangeResponse
 from orrery.etcd.requests.watch import WatchEvent
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Event, Process, TimeoutExpired, sleep
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.fields import FieldTerm
 from orrery.machinery.indexes import Indexes, IndexFunction
 from orrery.machinery.objects import Document
@@ -209,7 +210,7 @@ class Cacher:
 
     def _fill(self, response: RangeResponse) -> None:
         for kv in response.kvs:
-            key = kv.key.decode()
+            key = text_of(kv.key)
             name = self._name_of(key)
             if name is not None:
                 cache = self._cache(name)
@@ -230,7 +231,7 @@ class Cacher:
 
     def _apply_event(self, event: WatchEvent) -> None:
         kv = event.kv
-        key = kv.key.decode()
+        key = text_of(kv.key)
         name = self._name_of(key)
         if name is None:
             return
@@ -256,7 +257,7 @@ class Cacher:
             self._trace_size(name)
 
     def _decoded(self, kind: KindCache, kv: KeyValue) -> Document | None:
-        key = kv.key.decode()
+        key = text_of(kv.key)
         if kv.value.startswith(ROOT):  # an address that an earlier release allocated: only the key of its Service
             return None
         try:

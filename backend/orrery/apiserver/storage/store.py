@@ -19,6 +19,7 @@ from orrery.etcd.client import Client
 from orrery.etcd.requests.kv import Compare, DeleteRange, KeyValue, Op, Put, Range, RangeResponse, prefix_end
 from orrery.kernel.kept_json import kept_json
 from orrery.machinery.custom.kind import CustomKind
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.objects import Document, name_of, namespace_of, resource_version_of
 from orrery.machinery.resources import IPADDRESSES, Resource
 from orrery.machinery.wire import StatusError
@@ -136,7 +137,7 @@ class Storage:
     def decode_for_cache(self, kv: KeyValue) -> Document:
         """An object for the watch cache. All API servers share it, and later reads of the same value give it again:
         nobody may change it."""
-        key = kv.key.decode()
+        key = text_of(kv.key)
         self._known.pop(key, None)
         obj = self._decode(key, kv, _shared)
         if not self.encryption.is_used:
@@ -153,11 +154,11 @@ class Storage:
 
     def decode(self, kv: KeyValue) -> Document:
         """An object as it was stored, with its version; nobody else has this copy."""
-        return self._decode(kv.key.decode(), kv, _decoded)
+        return self._decode(text_of(kv.key), kv, _decoded)
 
     def decode_for_list(self, kv: KeyValue) -> Document:
         """Like `decode`, but reuses the watch cache's object if it is current. Callers must not change the result."""
-        known = self._known.get(kv.key.decode())
+        known = self._known.get(text_of(kv.key))
         if known is not None and known[1] == kv.mod_revision and known[0] == kv.value:
             return known[2]
         return self.decode(kv)
@@ -201,7 +202,7 @@ class Storage:
         return with_version(obj, revision)
 
     def _put(self, resource: Resource, key: bytes, stored: Document, lease: int) -> Put:
-        name, obj = key.decode(), _without_version(stored)
+        name, obj = text_of(key), _without_version(stored)
         value = _json(obj)
         if len(_written) >= _MAX_WRITTEN:
             _written.clear()
@@ -222,7 +223,7 @@ class Storage:
             return None
         obj = self.decode(response.kvs[0])
         if resource.custom is not None and obj["apiVersion"] != resource.custom.stored_version:
-            self._stale[response.kvs[0].key.decode()] = response.kvs[0].mod_revision
+            self._stale[text_of(response.kvs[0].key)] = response.kvs[0].mod_revision
         return (await self._served(resource, [obj]))[0]
 
     async def page(

@@ -30,6 +30,7 @@ from orrery.apiserver.verbs.options import invalid_options
 from orrery.apiserver.verbs.selection import ListSelection, selection
 from orrery.etcd.errors import EtcdError
 from orrery.machinery.digits import is_decimal
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import STORAGE_ROOT
 from orrery.machinery.validation.causes import forbidden, not_supported
@@ -176,7 +177,7 @@ def _check_options(exchange: Exchange, version: str, match: str) -> None:
 
 
 def _token(revision: int, next_key: bytes, prefix: str) -> str:
-    start = next_key.decode().removeprefix(prefix)
+    start = text_of(next_key).removeprefix(prefix)
     text = orjson.dumps({"v": "meta.k8s.io/v1", "rv": revision, "start": start})
     return base64.urlsafe_b64encode(text).decode().rstrip("=")
 
@@ -189,4 +190,4 @@ def _read_token(token: str, prefix: str) -> tuple[int, bytes]:
         raise StatusError.bad_request("continue key is not valid") from None
     if f"/{start}".find("/../") >= 0 or not prefix.startswith(STORAGE_ROOT):
         raise StatusError.bad_request(f"continue key is not valid: {start}")
-    return revision, f"{prefix}{start}".encode()
+    return revision, bytes_of(f"{prefix}{start}")

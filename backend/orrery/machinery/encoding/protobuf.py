@@ -65,7 +65,7 @@ def _unknown_kind(api_version: str, kind: str) -> StatusError:
 def _text(value: Any) -> str:
     if not isinstance(value, bytes):
         raise MalformedMessage("a number where text was expected")
-    return value.decode()
+    return value.decode(errors="replace")  # as Go does when it writes JSON
 
 
 # Messages and values

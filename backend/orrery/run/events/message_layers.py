@@ -131,7 +131,7 @@ def _content(event: MessageSent) -> Iterator[Fact]:
     for key, name in (("key", "key"), ("revision", "revision"), ("term", "term"), ("commit", "commit")):
         value = getattr(body, name, None)
         if value not in (None, "", b"", 0):
-            yield Fact(key=key, text=value.decode() if isinstance(value, bytes) else str(value))
+            yield Fact(key=key, text=value.decode(errors="replace") if isinstance(value, bytes) else str(value))
     entries = getattr(body, "entries", None)
     if entries:
         yield Fact(key="entries", text=str(len(entries)))

@@ -15,6 +15,7 @@ import orjson
 from orrery.apiserver import RequestAuthorized
 from orrery.etcd.requests.kv import Put, Txn
 from orrery.kernel import MessageSent, TraceEvent
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS
 from orrery.scheduler.events import SchedulingDecision
@@ -57,7 +58,7 @@ def pod_stored(event: TraceEvent) -> tuple[str, dict[str, Any]] | None:
         if isinstance(event.body, Txn):
             for op in event.body.success:
                 if isinstance(op, Put) and op.key.startswith(REGISTRY):
-                    return op.key[len(REGISTRY):].decode(), orjson.loads(op.value)
+                    return text_of(op.key[len(REGISTRY):]), orjson.loads(op.value)
     return None
 
 

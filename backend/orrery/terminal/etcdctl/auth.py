@@ -30,6 +30,7 @@ from orrery.etcd.requests.header import Secret
 from orrery.etcd.requests.kv import FROM_KEY, prefix_end, printable
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
+from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.terminal.etcdctl.context import EtcdctlContext
 from orrery.terminal.etcdctl.messages import print_header, print_json
 from orrery.userland.options import UsageError
@@ -217,12 +218,12 @@ def _range_of(context: EtcdctlContext, keys: list[str], name: str) -> tuple[byte
         raise UsageError("--from-key and --prefix flags are mutually exclusive")
     if len(keys) > 1 and ("prefix" in options or "from-key" in options):
         raise UsageError(f"unexpected endkey argument with --{'prefix' if 'prefix' in options else 'from-key'} flag")
-    key = keys[0].encode()
+    key = bytes_of(keys[0])
     if "prefix" in options:
         return (key, prefix_end(key)) if key else (b"\0", FROM_KEY)
     if "from-key" in options:
         return key or b"\0", FROM_KEY
-    return key, keys[1].encode() if len(keys) > 1 else None
+    return key, bytes_of(keys[1]) if len(keys) > 1 else None
 
 
 # ------------------------------------------------------------------------------------------------------ auth

@@ -7,6 +7,7 @@ from typing import Any
 from orrery.etcd.requests.kv import FROM_KEY, Compaction, DeleteRange, Put, Range, prefix_end, printable
 from orrery.etcd_api import encoding
 from orrery.etcd_api.stored_objects import check_put
+from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.expressions.numbers import parse_hex, parse_int
 from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext
 from orrery.terminal.etcdctl.messages import print_header, print_json, print_pair
@@ -76,8 +77,8 @@ async def put(context: EtcdctlContext) -> int:
             lines.append(line)
         value = "\n".join(lines)
     request = Put(
-        arguments[0].encode(),
-        value.encode(),
+        bytes_of(arguments[0]),
+        bytes_of(value),
         lease_of(context.options),
         "prev-kv" in context.options,
         ignore_value,
@@ -143,11 +144,11 @@ def range_of(context: EtcdctlContext, name: str) -> tuple[bytes, bytes | None]:
         raise UsageError(f"{name} command needs one argument as key and an optional argument as range_end")
     if "prefix" in options and "from-key" in options:
         raise UsageError("`--prefix` and `--from-key` cannot be set at the same time, choose one")
-    key = arguments[0].encode()
+    key = bytes_of(arguments[0])
     if len(arguments) > 1:
         if "prefix" in options or "from-key" in options:
             raise UsageError("too many arguments, only accept one argument when `--prefix` or `--from-key` is set")
-        return key, arguments[1].encode()
+        return key, bytes_of(arguments[1])
     if "from-key" in options:
         return key or b"\0", FROM_KEY
     if "prefix" in options:

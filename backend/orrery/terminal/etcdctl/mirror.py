@@ -15,6 +15,7 @@ from orrery.etcd.errors import EtcdError
 from orrery.etcd.requests.kv import FROM_KEY, DeleteRange, Op, Put, Range, RangeResponse, prefix_end
 from orrery.etcd.requests.watch import WatchResponse
 from orrery.kernel import MILLISECOND, SECOND, sleep
+from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.terminal.etcdctl.context import EtcdctlContext, endpoint_of
 from orrery.userland.options import UsageError
 
@@ -28,8 +29,8 @@ class _Mirror:
         options = context.options
         self.context = context
         self.source, self.destination = context.client(), destination
-        self.prefix = options.last("prefix", "").encode()
-        new = options.last("dest-prefix").encode()
+        self.prefix = bytes_of(options.last("prefix", ""))
+        new = bytes_of(options.last("dest-prefix"))
         self.new_prefix = b"" if "no-dest-prefix" in options else new or self.prefix
         self.total = 0
         self.told_ns = context.invocation.process.now_ns

@@ -10,6 +10,7 @@ import orjson
 from orrery.etcd.requests.kv import Compare, DeleteRange, Op, Put, Range, Txn, prefix_end, printable
 from orrery.etcd_api import encoding
 from orrery.etcd_api.stored_objects import check_put
+from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.expressions.numbers import parse_int
 from orrery.terminal.etcdctl.context import INVALID_INPUT, CommandError, EtcdctlContext
 from orrery.terminal.etcdctl.keys import lease_of, show_delete, show_put, show_range
@@ -81,9 +82,9 @@ def _comparison(line: str) -> Compare:
         raise CommandError(INVALID_INPUT, f"malformed comparison: {line}")
     target = _TARGETS[match[1]]
     if target == "value":
-        return Compare(match[2].encode(), target, match[3], match[4].encode())
+        return Compare(bytes_of(match[2]), target, match[3], bytes_of(match[4]))
     try:
-        return Compare(match[2].encode(), target, match[3], parse_int(match[4]))
+        return Compare(bytes_of(match[2]), target, match[3], parse_int(match[4]))
     except ValueError:
         raise CommandError(INVALID_INPUT, f"invalid txn compare request: {line}") from None
 
@@ -102,7 +103,7 @@ def _operation(line: str) -> Op:
     words = [*map(_unquoted, _WORD.findall(line))]
     verb = "".join(words[:1])
     flags = OPERATIONS[verb].read(words) if verb in OPERATIONS else ParsedOptions()
-    keys = [word.encode() for word in flags.rest]
+    keys = [bytes_of(word) for word in flags.rest]
     if verb == "put" and len(keys) == 2:
         check_put(keys[0], keys[1])
         return Put(keys[0], keys[1], lease_of(flags), prev_kv="prev-kv" in flags)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.objects import Object
 from orrery.machinery.resources import (
     SECRETS,
@@ -23,7 +24,7 @@ async def _describe(context: DescribeContext, obj: Object) -> str:
     for key in sorted(data):
         value = base64.b64decode(data[key])
         if key == "token" and obj.get("type") == "kubernetes.io/service-account-token":
-            writer.line(0, f"{key}:\t{value.decode()}")
+            writer.line(0, f"{key}:\t{text_of(value)}")
         else:
             writer.line(0, f"{key}:\t{len(value)} bytes")
     return writer.text()

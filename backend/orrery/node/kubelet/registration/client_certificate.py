@@ -35,7 +35,7 @@ class ClientCertificate:
     def start(self) -> None:
         data = self._process.disk.read(FILE)
         if data is not None and not self._api.certificate:
-            self._api.certificate = data.decode().partition(KEY)[0]
+            self._api.certificate = data.decode("ascii", "replace").partition(KEY)[0]
             self._process.spawn(self._renew(), name="certificate rotation")
 
     async def _renew(self) -> None:
@@ -85,7 +85,7 @@ async def request(api: ApiClient, subject: x509.CertificateSubject, key: p256.Pr
         "apiVersion": CERTIFICATESIGNINGREQUESTS.api_version, "kind": CERTIFICATESIGNINGREQUESTS.kind,
         "metadata": {"generateName": "csr-"},
         "spec": {
-            "request": base64.b64encode(text.encode()).decode(), "signerName": KUBELET_CLIENT,
+            "request": base64.b64encode(text.encode()).decode("ascii", "replace"), "signerName": KUBELET_CLIENT,
             "usages": ["digital signature", "client auth"],
         },
     })
@@ -95,5 +95,5 @@ async def request(api: ApiClient, subject: x509.CertificateSubject, key: p256.Pr
         found = await api.get(CERTIFICATESIGNINGREQUESTS, name_of(made), quiet=True)
         issued = dig(found, "status", "certificate")
         if issued:
-            return base64.b64decode(issued).decode()
+            return base64.b64decode(issued).decode("ascii", "replace")
     raise TimeoutError("timed out waiting for the condition")
