@@ -127,6 +127,7 @@ def test_deeply_nested_json_is_rejected() -> None:
 
 def test_values_that_json_cannot_represent_are_converted_or_rejected() -> None:
     assert parse_one("a: 18446744073709551616") == {"a": float(2**64)}
+    assert parse_one("a: [0x_, 0b_, 0o_, 0x_f, 0_7]") == {"a": ["0x_", "0b_", "0o_", 15, 7]}
     assert parse_one(f"a: {'9' * 100}") == {"a": 1e100}
     for text in (f"a: {'9' * 5000}", 'a: "\\ud800"'):
         with pytest.raises(ParseError):

@@ -22,6 +22,7 @@ from orrery.images.addons.prometheus.series import SeriesStore
 from orrery.kernel import SECOND, Kernel
 from orrery.machinery import fields, quantity, selectors
 from orrery.machinery.encoding.byte_text import text_of
+from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.expressions.jsonpath import PathError, Template, relaxed
 from orrery.machinery.kinds.pods import PODS
 from orrery.node.traffic.pages import page
@@ -247,6 +248,10 @@ TARGETS = {
     ),
     "quantity": Target(
         lambda: found(r'"([-+.\d][\w.+-]*)"', "tests/machinery/test_machinery_quantity.py"), amount, (ValueError,)
+    ),
+    "yaml": Target(
+        lambda: [*found(r"(?s)(.+)", "backend/orrery/boundary_values/samples/*.yaml"), "a: [0x1_f, 0b1, 0o7, 1_0.5e3]"],
+        lambda text: read_documents(as_read(text)), (DocumentError,),
     ),
     "nginx": Target(nginx_examples, nginx),
     "run": Target(run_examples, run_file, (documents.RunError,)),

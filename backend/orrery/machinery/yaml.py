@@ -221,7 +221,7 @@ class _CLoader(_Resolving, getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # ty
 _FastLoader = _CLoader if hasattr(yaml, "CSafeLoader") else None
 
 
-_INT = re.compile(r"[-+]?(?:0b[01_]+|0o?[0-7_]+|0|[1-9][0-9_]*|0x[0-9a-fA-F_]+)")
+_INT = re.compile(r"[-+]?(?:0b_*+[01][01_]*|0o_*+[0-7][0-7_]*|0[0-7_]*|[1-9][0-9_]*|0x_*+[0-9a-fA-F][0-9a-fA-F_]*)")
 _FLOAT = re.compile(
     r"[-+]?(?:[0-9][0-9_]*(?:\.[0-9_]*)?|\.[0-9]+)(?:[eE][-+]?[0-9]+)?|[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN)"
 )
