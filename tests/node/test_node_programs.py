@@ -21,6 +21,8 @@ from orrery.userland.tools.python import MAX_LENGTH
         ("x = 1\nprint(y)", (1, 'Traceback (most recent call last):\n  File "<string>", line 2, in <module>\n'
                                 "NameError: name 'y' is not defined\n")),
         ("print(f'{3.14159:.2f}|{7:05d}|{\"a\"!r:>5}')", (0, "3.14|00007|  'a'\n")),
+        (r"f'{7:5d\udfff}'", (1, 'Traceback (most recent call last):\n  File "<string>", line 1, in <module>\n'
+                                 "ValueError: Invalid format specifier '5d\\udfff' for object of type 'int'\n")),
         (r"print('\ud800')", (1, 'Traceback (most recent call last):\n  File "<string>", line 1, in <module>\n'
                                  "UnicodeEncodeError: 'utf-8' codec can't encode character '\\ud800' in position 0: "
                                  "surrogates not allowed\n")),

@@ -77,7 +77,7 @@ async def run_python(shell: Shell, code: str, arguments: list[str], io: Io) -> i
     except (SyntaxError, ValueError, RecursionError, MemoryError) as error:
         line = getattr(error, "lineno", None) or 1
         message = python_message(getattr(error, "msg", "invalid syntax"))
-        io.err(f'  File "<string>", line {line}\nSyntaxError: {message}\n')
+        io.err(_escaped(f'  File "<string>", line {line}\nSyntaxError: {message}\n'))
         return 1
     _check(tree)
     program, other_size = _Program(shell, io, arguments), shell.other_size
@@ -87,7 +87,7 @@ async def run_python(shell: Shell, code: str, arguments: list[str], io: Io) -> i
         return end.code
     except _ERRORS as error:
         io.err(f'Traceback (most recent call last):\n  File "<string>", line {program.line}, in <module>\n')
-        io.err(f"{type(error).__name__}: {python_message(str(error))}\n")
+        io.err(_escaped(f"{type(error).__name__}: {python_message(str(error))}\n"))
         return 1
     finally:
         shell.other_size = other_size
@@ -124,6 +124,11 @@ def _check(tree: ast.Module) -> None:
             raise NotSimple("import")
 
 
+def _escaped(message: str) -> str:
+    """Escapes lone surrogates, as Python's stderr does."""
+    return message.encode(errors="backslashreplace").decode()
+
+
 class _Program:
     def __init__(self, shell: Shell, io: Io, arguments: list[str]) -> None:
         self.line = 1
@@ -146,7 +151,7 @@ class _Program:
 
     def _exit(self, code: object = None) -> None:
         if isinstance(code, str):
-            self._io.err(f"{code}\n".encode(errors="backslashreplace").decode())
+            self._io.err(_escaped(f"{code}\n"))
         raise _Exit(code % 256 if isinstance(code, int) else int(code is not None))
 
     def _print(self, *values: Any, sep: str = " ", end: str = "\n", file: str = "", flush: bool = False) -> None:
