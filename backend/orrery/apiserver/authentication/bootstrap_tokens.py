@@ -8,13 +8,12 @@ import re
 from orrery.apiserver.identity import AUTHENTICATED, User
 from orrery.apiserver.storage.cacher import Cacher
 from orrery.kernel import SECOND, Process
-from orrery.machinery.kinds.secrets import BOOTSTRAP_TOKEN
+from orrery.machinery.kinds.secrets import BOOTSTRAP_GROUP, BOOTSTRAP_TOKEN
 from orrery.machinery.objects import is_deleting
 from orrery.machinery.resources import SECRETS
 from orrery.machinery.time import parse_time
 
 _TOKEN = re.compile("([a-z0-9]{6})\\.([a-z0-9]{16})")
-_GROUP = re.compile("system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]")
 
 
 def user_of(process: Process, cacher: Cacher, token: str) -> User | None:
@@ -30,7 +29,7 @@ def user_of(process: Process, cacher: Cacher, token: str) -> User | None:
         return None
     extra = data.get("auth-extra-groups", "")
     groups = sorted(set(extra.split(","))) if extra else []
-    if not all(_GROUP.fullmatch(group) for group in groups):
+    if not all(BOOTSTRAP_GROUP.fullmatch(group) for group in groups):
         return None
     return User(f"system:bootstrap:{match[1]}", ("system:bootstrappers", *groups, AUTHENTICATED))
 

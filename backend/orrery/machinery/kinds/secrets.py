@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -25,6 +26,7 @@ _KEYS = {
 
 
 BOOTSTRAP_TOKEN = "bootstrap.kubernetes.io/token"  # a type of Secret
+BOOTSTRAP_GROUP = re.compile("system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]")
 
 
 def _fill_defaults(secret: Document) -> None:

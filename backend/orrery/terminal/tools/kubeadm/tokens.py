@@ -9,7 +9,7 @@ import re
 from orrery.client import ApiClient
 from orrery.cluster.kubeconfig import ADMIN, ADMIN_PATH
 from orrery.kernel import SECOND
-from orrery.machinery.kinds.secrets import BOOTSTRAP_TOKEN
+from orrery.machinery.kinds.secrets import BOOTSTRAP_GROUP, BOOTSTRAP_TOKEN
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.pki import x509
 from orrery.machinery.pki.authority import cluster_authority
@@ -69,8 +69,12 @@ async def create(call: KubeadmCall) -> None:
         ttl_ns = parse_go_duration(options.last("ttl", "24h"))
     except ValueError as error:
         raise UsageError(str(error)) from None
+    groups = ",".join(options.all("groups")) or _NODES
+    for group in groups.split(","):
+        if not BOOTSTRAP_GROUP.fullmatch(group):
+            raise UsageError(f'bootstrap group "{group}" is invalid (must match {BOOTSTRAP_GROUP.pattern})')
     data = {
-        "token-id": parts[1], "token-secret": parts[2], "auth-extra-groups": ",".join(options.all("groups")) or _NODES,
+        "token-id": parts[1], "token-secret": parts[2], "auth-extra-groups": groups,
         **{f"{_USAGE}{use}": "true" for use in options.last("usages", "signing,authentication").split(",")},
     }
     if options.last("description"):
