@@ -13,7 +13,7 @@ def test_every_service_has_an_ip_address_object() -> None:
     service = lab.ok("POST", SERVICES, {"metadata": {"name": "web"}, "spec": {"ports": [{"port": 80}]}})
     address = service["spec"]["clusterIP"]
     found = lab.ok("GET", f"{NETWORKING}/ipaddresses/{address}")
-    assert found["spec"]["parentRef"] == {"group": "", "resource": "services", "namespace": "default", "name": "web"}
+    assert found["spec"]["parentRef"] == {"resource": "services", "namespace": "default", "name": "web"}
     lab.ok("DELETE", f"{SERVICES}/web")
     assert lab.fails("GET", f"{NETWORKING}/ipaddresses/{address}")[0] == 404
     assert lab.ok("GET", f"{NETWORKING}/servicecidrs/kubernetes")["spec"]["cidrs"] == ["10.96.0.0/12"]

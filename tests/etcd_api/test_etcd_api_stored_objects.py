@@ -24,6 +24,7 @@ def test_a_valid_object_and_values_that_the_api_server_does_not_read_pass():
     ({"spec": {**SPEC, "ports": [{"port": 80}]}}, "defaults"),
     ({"spec": {**SPEC, "ports": None}}, "defaults"),
     ({"status": {"conditions": [{}]}}, "defaults"),
+    ({"spec": {**SPEC, "clusterIP": ""}}, "store it differently"),
     ({"metadata": {**METADATA, "labels": 5}}, "metadata"),
     ({"kind": "Pod"}, "does not match the key"),
 ])

@@ -10,7 +10,7 @@ from orrery.etcd.errors import INVALID_ARGUMENT, EtcdError
 from orrery.machinery.definitions import META
 from orrery.machinery.objects import Document, name_of, namespace_of
 from orrery.machinery.resources import RESOURCES, STORAGE_ROOT, by_kind
-from orrery.machinery.validation import validate_object
+from orrery.machinery.validation import validate_object, validate_status
 from orrery.machinery.wire import StatusError
 from orrery.machinery.writing import schema
 from orrery.machinery.writing.defaults import apply_status_defaults
@@ -45,11 +45,16 @@ def _problem(key: str, obj: Document) -> str:
     except StatusError as error:
         return error.message
     complete = apply_status_defaults(resource, decoded, {})
-    for cause in validate_object(resource, complete):
+    for cause in (*validate_object(resource, complete), *validate_status(resource, complete, _as_created(complete))):
         return f"{cause.field}: {cause.message}"
-    if complete != decoded or _has_null(obj) or not obj["metadata"].get("uid"):
-        return "it lacks fields that the API server fills in, such as metadata.uid or defaults"
+    if complete != obj or _has_null(obj) or not obj["metadata"].get("uid"):
+        return "the API server would store it differently: with metadata.uid, defaults, and amounts in canonical form"
     return ""
+
+
+def _as_created(obj: Document) -> Document:
+    """Returns the object before anybody reported its status. Only a Pod's class of service is set from the start."""
+    return {**obj, "status": {key: value for key, value in (obj.get("status") or {}).items() if key == "qosClass"}}
 
 
 def _has_null(value: object) -> bool:

@@ -49,7 +49,7 @@ def address_of(service: Mapping[str, Any], address: str) -> Document:
     """The IPAddress of a Service."""
     digest = hashlib.sha256(f"{uid_of(service)} {address}".encode()).hexdigest()
     family = f"IPv{ipaddress.ip_address(address).version}"
-    parent = {"group": "", "resource": "services", "namespace": namespace_of(service), "name": name_of(service)}
+    parent = {"resource": "services", "namespace": namespace_of(service), "name": name_of(service)}
     return {
         "kind": "IPAddress", "apiVersion": "networking.k8s.io/v1",
         "metadata": {
