@@ -1,5 +1,6 @@
 """The profile `values` finds nothing in a sample of seeds, and finds each kind of planted error."""
 
+import json
 import subprocess
 import sys
 
@@ -8,11 +9,13 @@ from samples import one_in
 
 from orrery.boundary_values import page, profile
 from orrery.boundary_values.drawing import random_entries
-from orrery.boundary_values.entries import CommandEntry, FaultEntry, FieldEntry, FormEntry, StatusEntry, apply
+from orrery.boundary_values.entries import CommandEntry, FaultEntry, FieldEntry, FormEntry, LiveEntry, apply
 from orrery.boundary_values.fields import sample, sample_names
 from orrery.boundary_values.world import config_of
 from orrery.cli.application import run
+from orrery.etcd_api.stored_objects import check_put
 from orrery.kernel import trace
+from orrery.machinery.resources import by_kind
 from orrery.run.menus.catalogue import ACTIONS
 from orrery.runner.api import offers
 
@@ -35,15 +38,21 @@ def test_the_values_that_have_caused_errors_cause_none():
         FieldEntry("probes", (0, "spec", "terminationGracePeriodSeconds"), 2**63 - 1),
         FieldEntry("node", (0, "status", "conditions", 0, "status"), "한글"),
         FieldEntry("access", (6, "lastTimestamp"), "9999-12-31T23:59:59-23:59"),  # its curl outlives the machine
-        StatusEntry("node", (4, "status", "phase"), "한글"),
-        StatusEntry("cron-job", (0, "status", "active", 0, "kind"), "a"),
-        StatusEntry("cron-job", (0, "status", "lastScheduleTime"), "9999-12-31T23:59:59Z"),
+        LiveEntry("node", (4, "status", "phase"), "한글"),
+        LiveEntry("cron-job", (0, "status", "active", 0, "kind"), "a"),
+        LiveEntry("cron-job", (0, "status", "lastScheduleTime"), "9999-12-31T23:59:59Z"),
+        LiveEntry("job", (0, "status", "completedIndexes"), "0", "etcd"),
+        FieldEntry("secrets", (0, "data", "token"), "sPrBpg=="),
+        CommandEntry("""ssh cp-1 etcdctl put "/registry/configmaps/default/$(printf '\\260')" 1"""),
     ]
     refused = [
         FieldEntry("addresses", (4, "spec", "cidrs", 0), f"{digits}.30.0.0/24"), FieldEntry("web", cost, digits),
         CommandEntry(f"ssh cp-1 etcdctl lease grant {'9' * 40}"),
         CommandEntry(f"ssh cp-1 etcdctl lease revoke {digits}"),
         CommandEntry(f"ssh cp-1 etcdctl put a b --lease={'9' * 40}"),
+        LiveEntry("job", (0, "status", "completedIndexes"), "x", "etcd"),
+        LiveEntry("plain", (1, "spec", "template", "spec", "overhead", "cpu"), "0.5", "etcd"),
+        CommandEntry("ssh cp-1 kubeadm token create --groups 한글"),
         FormEntry("label", "", "host/worker-3", 0, "a" * 301),
         FaultEntry("/fault", {"fault": "crash-host", "host": "a" * 5_000}),
         FaultEntry("/raft/timing", {"heartbeat_ms": 100, "election_ms": 1_000, "component": "a" * 5_000}),
@@ -60,6 +69,11 @@ def test_every_sample_is_valid_and_every_form_and_fault_is_drawn():
             (name, each["kind"]) for number, name in enumerate(sample_names()) for each in sample(name)
             if not apply(opened, [each], f"v{number}")
         ]
+        opened.play(10)
+        for row in opened.get("/objects")["rows"]:  # etcd's clients can store again whatever the cluster has stored
+            obj = opened.get("/object", **{key: row[key] for key in ("resource", "namespace", "name")})["object"]
+            if resource := by_kind(obj["apiVersion"], obj["kind"]):
+                check_put(resource.key(row["namespace"], row["name"]).encode(), json.dumps(obj).encode())
     assert not refused and not opened.broken
     entries = [each for seed in range(200) for each in random_entries(seed)]
     assert {each.action for each in entries if isinstance(each, FormEntry)} == {

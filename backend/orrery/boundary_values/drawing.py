@@ -1,10 +1,10 @@
 """Draws the entries of a seed. New actions, faults and samples take part without a change here."""
 
 from functools import cache
-from typing import Any
+from typing import Any, Literal
 
 from orrery.boundary_values import values
-from orrery.boundary_values.entries import CommandEntry, Entry, FaultEntry, FieldEntry, FormEntry, StatusEntry
+from orrery.boundary_values.entries import CommandEntry, Entry, FaultEntry, FieldEntry, FormEntry, LiveEntry
 from orrery.boundary_values.fields import all_fields, sample, sample_commands, sample_names, status_fields
 from orrery.boundary_values.world import LAST, SPARE
 from orrery.kernel import RandomStream
@@ -13,7 +13,7 @@ from orrery.records.actions import FaultArgument
 from orrery.run.menus.catalogue import ACTIONS
 from orrery.run.menus.fault_definitions import fault_definitions
 
-FIELDS, STATUSES, FORMS, COMMANDS, FAULTS = 27, 5, 8, 5, 5  # entries of one seed
+FIELDS, LIVE, FORMS, COMMANDS, FAULTS = 25, 7, 8, 5, 5  # entries of one seed
 _TYPED = (
     tuple(str(each) for each in (*values.INT32, 10_000, *values.INT64)),
     tuple(str(each) for each in (*values.QUANTITIES, "1 GB", "512", *values.PERCENTAGES)),
@@ -35,7 +35,7 @@ _SETTINGS: dict[str, dict[str, Any]] = {
 def random_entries(seed: int) -> list[Entry]:
     random = RandomStream(seed, "values")
     return [
-        *(_field_entry(random) for _ in range(FIELDS)), *(_status_entry(random) for _ in range(STATUSES)),
+        *(_field_entry(random) for _ in range(FIELDS)), *(_live_entry(random) for _ in range(LIVE)),
         *(_form_entry(random) for _ in range(FORMS)),
         *(CommandEntry(random.choice([*values.like(random.choice(sample_commands()))])) for _ in range(COMMANDS)),
         *(_setting_entry(random) if random.chance(0.2) else _fault_entry(random) for _ in range(FAULTS)),
@@ -53,9 +53,11 @@ def _field_entry(random: RandomStream) -> FieldEntry:
     return FieldEntry(field.sample, field.path, random.choice(field.values), is_edit=random.chance(0.25))
 
 
-def _status_entry(random: RandomStream) -> StatusEntry:
-    field = random.choice(random.choice([*status_fields().values()]))
-    return StatusEntry(field.sample, field.path, random.choice(field.values))
+def _live_entry(random: RandomStream) -> LiveEntry:
+    is_status = random.chance(0.7)
+    field = random.choice(random.choice([*(status_fields() if is_status else all_fields()).values()]))
+    through: Literal["status", "etcd"] = "status" if is_status and random.chance(0.6) else "etcd"
+    return LiveEntry(field.sample, field.path, random.choice(field.values), through)
 
 
 def _form_entry(random: RandomStream) -> FormEntry:

@@ -3,7 +3,7 @@
 import json
 import shlex
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Literal
 
 from orrery.boundary_values.fields import NAME, Document, FieldPath, sample, set_field
 from orrery.boundary_values.page import SimulatedPage
@@ -33,15 +33,16 @@ class FieldEntry:
 
 
 @dataclass(frozen=True, slots=True)
-class StatusEntry:
-    """Sets one field in the status of a running sample's object, with kubectl."""
+class LiveEntry:
+    """Sets one field of a running sample's object in a way that applying cannot: `through` its status or etcd."""
 
     sample: str
     path: FieldPath
     value: object
+    through: Literal["status", "etcd"] = "status"
 
     def enter(self, page: SimulatedPage, name: str) -> bool:
-        """Returns whether the changed status is accepted."""
+        """Returns whether the changed object is accepted."""
         document = json.loads(json.dumps(sample(self.sample)[int(self.path[0])]).replace(NAME, name))
         if (resource := by_kind(document["apiVersion"], document["kind"])) is None:
             return False
@@ -49,10 +50,13 @@ class StatusEntry:
         namespace = document["metadata"].get("namespace", "default") if resource.namespaced else ""
         if (shown := page.get("/object", resource=plural, namespace=namespace, name=named)) is None:
             return False
-        set_field([shown["object"]], (0, *self.path[1:]), self.value)
-        patch = json.dumps({"status": shown["object"]["status"]})
-        words = ["kubectl", "patch", plural, named, f"--namespace={namespace}", "--subresource=status", "--type=merge"]
-        return page.type(shlex.join([*words, "-p", patch])) == 0
+        obj = shown["object"]
+        set_field([obj], (0, *self.path[1:]), self.value)
+        if self.through == "etcd":
+            put = f"ssh cp-1 etcdctl put {resource.key(namespace, named)}"
+            return page.type(f"printf %s {shlex.quote(json.dumps(obj))} | {put}") == 0
+        patch = f"kubectl patch {plural} {named} --namespace={namespace} --subresource=status --type=merge"
+        return page.type(f"{patch} -p {shlex.quote(json.dumps({'status': obj['status']}))}") == 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,7 +107,7 @@ class CommandEntry:
         return page.type(self.line.replace(NAME, name)) == 0
 
 
-Entry = FieldEntry | StatusEntry | FormEntry | CommandEntry | FaultEntry
+Entry = FieldEntry | LiveEntry | FormEntry | CommandEntry | FaultEntry
 
 
 def apply(page: SimulatedPage, documents: list[Document], name: str) -> bool:

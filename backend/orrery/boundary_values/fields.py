@@ -20,6 +20,7 @@ _MOST_IN_STATUS = 4  # as deep as the exit code of a container
 _BY_TYPE: dict[str, tuple[object, ...]] = {
     "int32": values.INT32, "int64": values.INT64, "double": values.NUMBERS, "Quantity": values.QUANTITIES,
     "IntOrString": (*values.INT32, *values.PERCENTAGES, "", "가"), "Time": values.TIMES,
+    "byte": values.BYTES,
     "MicroTime": tuple(each.replace(":59Z", ":59.999999Z").replace(":00Z", ":00.000000Z") for each in values.TIMES),
 }
 _TYPES = {dict: "object", list: "array", str: "string", int: "int64"}  # of values that no schema describes
@@ -105,7 +106,7 @@ def _fields(
     kind = type_name(schema) or _TYPES.get(type(value), "")
     if kind in _BY_TYPE:
         yield SampleField(name, sample, path, _BY_TYPE[kind], added)
-    elif kind in ("string", "byte"):
+    elif kind == "string":
         yield SampleField(name, sample, path, values.TEXTS, added, is_text=True)
         if numbers := tuple(values.like(value or "")):
             yield SampleField(f"{name} in {sample}", sample, path, numbers, added)

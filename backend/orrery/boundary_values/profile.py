@@ -4,14 +4,14 @@ from collections import Counter
 from collections.abc import Sequence
 
 from orrery.boundary_values.drawing import random_entries
-from orrery.boundary_values.entries import CommandEntry, Entry, FaultEntry, FieldEntry, FormEntry, StatusEntry
+from orrery.boundary_values.entries import CommandEntry, Entry, FaultEntry, FieldEntry, FormEntry, LiveEntry
 from orrery.boundary_values.page import open_page
 from orrery.boundary_values.world import ValuesWorld, config_of
 from orrery.simtest.outcome import SeedOutcome
 from orrery.simtest.script import shrink
 
 _KINDS = {
-    FieldEntry: "values in fields", StatusEntry: "values in statuses", FormEntry: "values in forms",
+    FieldEntry: "values in fields", LiveEntry: "values in statuses and etcd", FormEntry: "values in forms",
     CommandEntry: "values in commands", FaultEntry: "values in faults",
 }
 MOST_TRIALS = 24  # to shorten a failure

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from orrery.boundary_values import views
-from orrery.boundary_values.entries import CommandEntry, Entry, FaultEntry, FieldEntry, FormEntry, StatusEntry, apply
+from orrery.boundary_values.entries import CommandEntry, Entry, FaultEntry, FieldEntry, FormEntry, LiveEntry, apply
 from orrery.boundary_values.fields import sample
 from orrery.boundary_values.page import Json, SimulatedPage
 from orrery.cluster import ClusterConfig, parse
@@ -76,7 +76,7 @@ class ValuesWorld:
         for name, entry in self._entries.items():
             if isinstance(entry, FieldEntry) and not entry.is_edit:
                 self._enter({name: entry})
-            elif isinstance(entry, FieldEntry | StatusEntry | FormEntry):
+            elif isinstance(entry, FieldEntry | LiveEntry | FormEntry):
                 apply(self._page, sample(entry.sample) if entry.sample else [], name)
                 later[name] = entry
         return later
