@@ -43,12 +43,11 @@ spec:
 class Kubectl:
     def __init__(self, server: LiveServer) -> None:
         server.real_time(5)
-        self._kubeconfig = str(server.kubeconfig)
+        self.command = ["kubectl", "--kubeconfig", str(server.kubeconfig)]
 
     def run(self, *arguments: str, text: str = "") -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            ["kubectl", "--kubeconfig", self._kubeconfig, *arguments], input=text, capture_output=True, text=True,
-            timeout=HANG_S, check=False,
+            [*self.command, *arguments], input=text, capture_output=True, text=True, timeout=HANG_S, check=False,
         )
 
     def ok(self, *arguments: str, text: str = "") -> str:
@@ -158,6 +157,14 @@ def test_korean_text_survives_in_headers(kubectl: Kubectl) -> None:
     warned = kubectl.run("create", "--dry-run=server", "--namespace=kube-public", "-f", "-", text=odd)
     assert warned.returncode == 0 and "Warning:" in warned.stderr and "한글" in warned.stderr
     assert 'User "학생" cannot list' in kubectl.fails("get", "pods", "--as=학생")
+
+
+def test_a_log_keeps_bytes_that_are_not_utf_8(kubectl: Kubectl) -> None:
+    pod = ("bytes", "--namespace=kube-public")
+    kubectl.ok("run", *pod, "--image=busybox", "--restart=Never", "--", "printf", r"\260\372")
+    kubectl.ok("wait", "pod", *pod, "--for=jsonpath={.status.phase}=Succeeded", f"--timeout={HANG_S}s")
+    assert subprocess.check_output([*kubectl.command, "logs", *pod], timeout=HANG_S).strip() == b"\xb0\xfa"
+    kubectl.ok("delete", "pod", *pod)
 
 
 def test_cordon_and_drain_move_pods_elsewhere(kubectl: Kubectl) -> None:

@@ -15,6 +15,7 @@ from urllib.parse import parse_qsl
 
 from orrery.apiserver.requests import is_true
 from orrery.machinery.encoding.bodies import JSON, encode_body, encode_watched, is_pretty
+from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.wire import ApiResponse, status_failure
 from orrery.run.actions.user_actions import ResponseHandler
 from orrery.runner import outside_clock
@@ -99,7 +100,7 @@ class _Exchange:
     def _send(self, item: object) -> None:
         translated = self._translator.answer(item, stamped=self._stamped)
         self._call.put(
-            translated.encode() if isinstance(translated, str) else encode_watched(translated, self._media_type)
+            bytes_of(translated) if isinstance(translated, str) else encode_watched(translated, self._media_type)
         )
         if self._call.waiting > MAX_ITEMS:
             self._call.end()
@@ -135,7 +136,7 @@ def encoded(response: ApiResponse, *, pretty: bool = False) -> tuple[int, list[l
     if isinstance(response.body, bytes):
         body, kind = response.body, chosen or JSON
     elif isinstance(response.body, str):
-        body, kind = response.body.encode(), chosen or "text/plain; charset=utf-8"
+        body, kind = bytes_of(response.body), chosen or "text/plain; charset=utf-8"
     else:
         kind = chosen or JSON
         body = encode_body(response.body, kind, pretty=pretty)
