@@ -89,6 +89,7 @@ def test_series_have_the_labels_of_the_real_components() -> None:
     text = "".join(part.metrics.text() for key, part in parts.items() if key.endswith(("apiserver", "manager")))  # type: ignore[attr-defined]
     for series in (
         'apiserver_storage_objects{resource="deployments.apps"} 1',
+        'apiserver_storage_objects{resource="services"} 2',
         'apiserver_longrunning_requests{component="apiserver",group="",resource="pods",scope="cluster",subresource="",'
         'verb="WATCH",version="v1"} ',
         'apiserver_request_total{code="200",component="",dry_run="",group="",resource="",scope="",subresource="/readyz"',

@@ -131,11 +131,11 @@ class ServerMetrics:
         return Numbers((*_target(watcher.info), "apiserver") for watcher in self._watchers.values())
 
     def _services(self) -> Mapping[Labels, float]:
-        services = self._cacher.listed(APISERVICES)
+        services = self._cacher.readable(APISERVICES)
         return {(name_of(each),): int(not condition_is_true(each, AVAILABLE)) for each in services}
 
     def _objects(self) -> Mapping[Labels, float]:
-        return {(kind.group, kind.plural): len(self._cacher.stored(kind)) for kind in RESOURCES}
+        return {(kind.group, kind.plural): self._cacher.size(kind)[0] for kind in RESOURCES}
 
     def _objects_by_full_name(self) -> Mapping[Labels, float]:
         return {(f"{plural}.{group}".rstrip("."),): count for (group, plural), count in self._objects().items()}

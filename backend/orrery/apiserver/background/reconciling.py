@@ -8,6 +8,7 @@ from orrery.apiserver.storage.cacher import Cacher, Change
 from orrery.etcd.errors import EtcdError
 from orrery.kernel import SECOND, Event, Process, sleep
 from orrery.machinery.resources import Resource
+from orrery.machinery.wire import StatusError
 
 RETRY_NS = 1 * SECOND
 
@@ -34,7 +35,7 @@ async def reconcile(
             changed.clear()
             try:
                 await work()
-            except EtcdError as error:
+            except (EtcdError, StatusError) as error:
                 process.log(f"{kinds[0].plural}: {error.message}", "error")
                 await sleep(RETRY_NS)
                 continue

@@ -37,7 +37,7 @@ class RemoteWatch:
         """The addresses behind the other server's Service."""
         assert self._exchange.resource.served_by is not None
         namespace, name, _ = self._exchange.resource.served_by
-        slices = self._cacher.listed(ENDPOINTSLICES, namespace)
+        slices = self._cacher.readable(ENDPOINTSLICES, namespace)
         return [
             address for one in slices if labels_of(one).get(_OF_SERVICE) == name
             for endpoint in one.get("endpoints") or () if dig(endpoint, "conditions", "ready", default=True)

@@ -296,10 +296,13 @@ class Cacher:
     def listed(self, resource: Resource, namespace: str = "") -> list[Document]:
         """All objects of a kind, or of one namespace, ordered by key. Raises StatusError 500 if one of the kind cannot
         be read."""
-        cache = self._cache_of(resource)
-        for error in cache.unreadable.values():
+        for error in self._cache_of(resource).unreadable.values():
             raise error
-        objects = cache.objects
+        return self.readable(resource, namespace)
+
+    def readable(self, resource: Resource, namespace: str = "") -> list[Document]:
+        """Like ``listed``, but leaves out what cannot be read."""
+        objects = self._cache_of(resource).objects
         if not objects:
             return []
         if not namespace or not resource.namespaced:

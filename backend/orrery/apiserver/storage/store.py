@@ -20,6 +20,7 @@ from orrery.etcd.requests.kv import Compare, DeleteRange, KeyValue, Op, Put, Ran
 from orrery.kernel.kept_json import kept_json
 from orrery.machinery.custom.kind import CustomKind
 from orrery.machinery.encoding.byte_text import text_of
+from orrery.machinery.encoding.go_json_errors import problem_of
 from orrery.machinery.objects import Document, name_of, namespace_of, resource_version_of
 from orrery.machinery.resources import IPADDRESSES, Resource
 from orrery.machinery.wire import StatusError
@@ -86,8 +87,9 @@ def _object(key: str, value: bytes) -> Document:
     """The object in a value. Raises StatusError 500 if it is not one."""
     try:
         obj: Any = orjson.loads(value)
-    except orjson.JSONDecodeError as error:
-        reason = f"couldn't get version/kind; json parse error: {error}"
+    except orjson.JSONDecodeError:
+        problem = problem_of(value.decode(errors="replace")) or "invalid UTF-8"
+        reason = f"couldn't get version/kind; json parse error: {problem}"
     else:
         metadata = obj.get("metadata") if isinstance(obj, dict) else None
         if isinstance(metadata, dict) and key.endswith(f"/{metadata.get('name')}") and isinstance(obj.get("kind"), str):
