@@ -52,7 +52,7 @@ class Cluster:
         self.joined: dict[str, WorkerConfig] = {}
         self.node_labels: set[tuple[str, str]] = set()
         self.cloud: Cloud | None = None
-        self._readiness = Readiness(kernel, config)
+        self._readiness = Readiness(kernel, config, self.parts)
 
     @property
     def workers(self) -> tuple[WorkerConfig, ...]:

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 
 import orjson
 
+from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.client.events import LeadershipChanged
 from orrery.cluster.config import ClusterConfig
 from orrery.cluster.events import BackendChanged
 from orrery.cluster.static_pods import static_pods
+from orrery.cluster.stored_values import plain_value
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import Kernel, TraceEvent
 from orrery.machinery.objects import condition_is_true
@@ -25,7 +27,8 @@ _PODS = PODS.key_prefix("kube-system")
 class Readiness:
     """Watches a cluster boot; ``missing`` says what is not ready yet."""
 
-    def __init__(self, kernel: Kernel, config: ClusterConfig) -> None:
+    def __init__(self, kernel: Kernel, config: ClusterConfig, parts: Mapping[str, object]) -> None:
+        self._parts = parts
         self._backends = dict.fromkeys((f"{host.name}/kube-apiserver" for host in config.control_planes), False)
         self._nodes = dict.fromkeys(config.node_names, False)
         self._pods = dict.fromkeys(
@@ -54,7 +57,8 @@ class Readiness:
                 for prefix, wanted in ((_NODES, self._nodes), (_PODS, self._pods)):
                     name = put[0].removeprefix(prefix)
                     if name in wanted and name != put[0]:
-                        wanted[name] = condition_is_true(orjson.loads(put[1]), "Ready")
+                        value = plain_value(self._parts, put[0], event.revision) if encrypted_with(put[1]) else put[1]
+                        wanted[name] = condition_is_true(orjson.loads(value), "Ready")
         elif isinstance(event, BackendChanged):
             self._backends[event.backend] = event.up
         elif isinstance(event, LeadershipChanged):

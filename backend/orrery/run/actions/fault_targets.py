@@ -8,6 +8,7 @@ from collections.abc import Sequence
 import orjson
 
 from orrery.cluster import Cluster
+from orrery.cluster.stored_values import decrypted
 from orrery.controllers.nodes.node_taints import ZONE
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.requests.kv import Range
@@ -65,7 +66,7 @@ class FaultTargets(ClusterTargets):
         return [name for name, node in nodes.items() if zone and not node.host.deleted and zone_of(name) == zone]
 
     def _stored(self, key: str) -> Document | None:
-        """Read from the most up-to-date etcd member, preferring running ones. Return None if missing or encrypted."""
+        """Read from the most up-to-date etcd member, preferring running ones. Return None if missing or unreadable."""
         cluster = self._cluster
         standby = [host.name for host in cluster.config.standby]
         parts = (cluster.parts.get(f"{host}/etcd") for host in cluster.kernel.hosts if host not in standby)
@@ -73,7 +74,7 @@ class FaultTargets(ClusterTargets):
         newest = max(members, key=lambda each: (each.process.alive, each.machine.store.revision), default=None)
         found = newest.machine.store.range(Range(key.encode(errors="replace"))).kvs if newest is not None else ()
         try:
-            document = orjson.loads(found[0].value) if found else None
+            document = orjson.loads(decrypted(cluster.parts, key, found[0].value)) if found else None
         except ValueError:
             return None
         return document if isinstance(document, dict) else None

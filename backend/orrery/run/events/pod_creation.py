@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 import orjson
 
 from orrery.apiserver import RequestAuthorized
+from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.etcd.requests.kv import Put, Txn
 from orrery.kernel import MessageSent, TraceEvent
 from orrery.machinery.encoding.byte_text import text_of
@@ -52,13 +53,13 @@ def is_message(
 
 
 def pod_stored(event: TraceEvent) -> tuple[str, dict[str, Any]] | None:
-    """The Pod that a request to etcd stores: its key ("default/solo") and its document."""
+    """The Pod that a request to etcd stores: its key ("default/solo") and its document, empty if encrypted."""
     if is_message(event, "etcd", "request", source="kube-apiserver", target="etcd", kind="Txn"):
         assert isinstance(event, MessageSent)
         if isinstance(event.body, Txn):
             for op in event.body.success:
                 if isinstance(op, Put) and op.key.startswith(REGISTRY):
-                    return text_of(op.key[len(REGISTRY):]), orjson.loads(op.value)
+                    return text_of(op.key[len(REGISTRY):]), {} if encrypted_with(op.value) else orjson.loads(op.value)
     return None
 
 

@@ -112,7 +112,7 @@ class Projections:
         self.quorum = self._add(Quorum, store, etcd)
         self._add(WaitingWrites, store, kernel)
         self.safety = self._add(Safety, store, kernel)
-        self.objects = self._add(GuardedObjects, store)
+        self.objects = self._add(GuardedObjects, store, cluster)
         self.object_versions = self._add(ObjectVersions, self.objects)
         self.logs = self._add(ComponentLogs, kernel)
         self.observations = self._add(Observations)

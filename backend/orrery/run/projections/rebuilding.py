@@ -5,12 +5,11 @@ is made. The others, which collect state event by event, are given events that l
 """
 
 from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 from typing import Any, TypeVar
 
-import orjson
-
-from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.cluster import Cluster
+from orrery.cluster.stored_values import plain_value
 from orrery.etcd.events import (
     EtcdApplied,
     EtcdMembershipChanged,
@@ -32,7 +31,7 @@ from orrery.run.facts.interiors import Interiors
 from orrery.run.facts.interiors.etcd import EtcdMembers
 from orrery.run.facts.machines.active_faults import ActiveFaults
 from orrery.run.facts.machines.hosts import Machines
-from orrery.run.facts.objects.stored import Objects, Stored, Watcher, resource_of
+from orrery.run.facts.objects.stored import Objects, Stored, Watcher
 from orrery.run.facts.workloads.pods_and_nodes import Workloads
 from orrery.run.guard import ErrorGuard, part_of
 from orrery.run.record_store import RecordStore
@@ -45,22 +44,15 @@ ONE_OBJECT = "an object in etcd"  # one that cannot be shown does not affect the
 class GuardedObjects(Objects):
     """Objects whose watchers may fail one by one. A watcher that registers again keeps its place."""
 
-    def __init__(self, store: RecordStore) -> None:
+    def __init__(self, store: RecordStore, cluster: Cluster) -> None:
         self._guarded: dict[Watcher, Watcher] = {}
         self._guard = store.guard
-        super().__init__(store)
+        super().__init__(store, partial(plain_value, cluster.parts))
 
     def watch(self, watcher: Watcher) -> None:
         if watcher not in self._guarded:
             self._guarded[watcher] = _guarded(self._guard, watcher)
             super().watch(self._guarded[watcher])
-
-    def _put(self, event: EtcdApplied, key: str, value: str, revision: int) -> None:
-        """Ignores values under a Kubernetes key that are no Kubernetes objects: `etcdctl put` can write anything."""
-        if resource_of(key) is not None and not _is_object(value):
-            self._delete(event, key)
-        else:
-            super()._put(event, key, value, revision)
 
     def catch_up(self, event: EtcdApplied, stored: Mapping[str, KeyValue]) -> None:
         """Takes over what is stored now; watchers get every change that was missed."""
@@ -94,18 +86,6 @@ def _replay_one(watcher: Watcher, stored: Stored) -> Exception | None:
     except Exception as error:
         return error
     return None
-
-
-def _is_object(value: str) -> bool:
-    if value.startswith('{"') and '"metadata":{' in value and '"uid":"' in value:
-        return True  # as an API server writes it
-    if encrypted_with(value):
-        return True
-    try:
-        metadata = orjson.loads(value)["metadata"]
-        return isinstance(metadata["uid"], str)
-    except (ValueError, TypeError, LookupError):
-        return False
 
 
 def _guarded(guard: ErrorGuard, watcher: Watcher) -> Watcher:

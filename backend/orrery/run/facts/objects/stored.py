@@ -10,7 +10,17 @@ from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.etcd.events import EtcdApplied, EtcdRestored
 from orrery.etcd.invariants import RestoredClusters
 from orrery.machinery.objects import controller_of, is_deleting
-from orrery.machinery.resources import LEASES, NODES, PODS, RESOURCES, STORAGE_ROOT, Resource, by_kind
+from orrery.machinery.resources import (
+    CONFIGMAPS,
+    LEASES,
+    NODES,
+    PODS,
+    RESOURCES,
+    SECRETS,
+    STORAGE_ROOT,
+    Resource,
+    by_kind,
+)
 from orrery.records.frames import Record
 from orrery.records.workloads import ObjectRecord
 from orrery.run.facts.handlers import Handlers
@@ -57,32 +67,31 @@ def resource_of(key: str) -> tuple[Resource, str, str] | None:
 _PREFIXES = {resource.key_prefix(): resource for resource in RESOURCES}
 
 
-def _document(value: str, resource: Resource, namespace: str, name: str) -> dict[str, Any]:
-    """The object. If it is encrypted at rest, only its name and how it is encrypted."""
-    sealed = encrypted_with(value)
-    if not sealed:
-        document: dict[str, Any] = orjson.loads(value)
-        return document
-    metadata = {"name": name} | ({"namespace": namespace} if resource.namespaced else {})
-    return {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata, "encrypted": sealed}
-
-
-def _custom(key: str, value: str) -> dict[str, Any] | None:
-    """The document under a key that may belong to a custom resource."""
-    if "." not in key.removeprefix(f"{STORAGE_ROOT}/").partition("/")[0] or value[:1] != "{":
-        return None
+def _document(value: str | bytes) -> dict[str, Any] | None:
+    """Returns None if an API server would not take the value for an object: `etcdctl put` can write anything."""
     try:
         document = orjson.loads(value)
     except orjson.JSONDecodeError:
         return None
-    return document if isinstance(document, dict) and isinstance(document.get("metadata"), dict) else None
+    return document if isinstance(document, dict) and "kind" in document and "metadata" in document else None
+
+
+def _sealed(how: str, resource: Resource, namespace: str, name: str) -> dict[str, Any]:
+    metadata = {"name": name, "namespace": namespace}
+    return {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata, "encrypted": how}
+
+
+def _may_be_custom(key: str) -> bool:
+    return key.startswith(f"{STORAGE_ROOT}/") and "." in key.removeprefix(f"{STORAGE_ROOT}/").partition("/")[0]
 
 
 class Objects:
-    """Every object by its key. A watcher gets each change: (event, before, after)."""
+    """Every object by its key. A watcher gets each change: (event, before, after). An object that is encrypted at
+    rest is read with `plain_value(key, revision)`. Secrets and ConfigMaps stay sealed: only their names are shown."""
 
-    def __init__(self, store: RecordStore) -> None:
+    def __init__(self, store: RecordStore, plain_value: Callable[[str, int], bytes] = lambda *_: b"") -> None:
         self._store = store
+        self._plain_value = plain_value
         self._revision = 0
         self._beginnings = RestoredClusters()
         self._watchers: list[Watcher] = []
@@ -139,13 +148,17 @@ class Objects:
             self._notify(event, before, None)
 
     def _put(self, event: EtcdApplied, key: str, value: str, revision: int) -> None:
-        place, document = resource_of(key), None
-        if place is None:
-            document = _custom(key, value)
-            place = self.custom.place(key, document) if document is not None else None
-        if place is None or value.startswith(STORAGE_ROOT):  # an address of an earlier release has no object
+        place, how = resource_of(key), encrypted_with(value)
+        if place is None and not _may_be_custom(key):
             return
-        document = document or _document(value, *place)
+        document: dict[str, Any] | None
+        if how and place is not None and place[0] in (SECRETS, CONFIGMAPS):
+            document = _sealed(how, *place)
+        else:
+            document = _document(self._plain_value(key, revision) if how else value)
+        if document is None or (place := place or self.custom.place(key, document)) is None:
+            self._delete(event, key)
+            return
         self.custom.note(place[0], document)
         before = self.by_key.get(key)
         after = Stored(
