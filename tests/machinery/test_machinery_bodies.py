@@ -125,6 +125,12 @@ def test_deeply_nested_json_is_rejected() -> None:
         parse_json('{"a":' * 500 + "1" + "}" * 500)
 
 
+@pytest.mark.parametrize("text", ["a: !%ff b", "a: !%ed%a0%80 b"])
+def test_a_tag_that_is_not_utf_8_is_rejected(text: str) -> None:
+    with pytest.raises(ParseError, match="found bytes that are not UTF-8"):
+        parse_yaml(text)
+
+
 def test_values_that_json_cannot_represent_are_converted_or_rejected() -> None:
     assert parse_one("a: 18446744073709551616") == {"a": float(2**64)}
     assert parse_one("a: [0x_, 0b_, 0o_, 0x_f, 0_7]") == {"a": ["0x_", "0b_", "0o_", 15, 7]}

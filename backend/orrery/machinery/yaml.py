@@ -116,9 +116,11 @@ def _nodes(text: str | bytes) -> list[yaml.Node]:
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         line, column = (mark.line + 1, mark.column + 1) if mark else (0, 0)
-        problem = str(error.problem or error.context)
+        problem = _NOT_UTF_8 if isinstance(error.__context__, UnicodeError) else str(error.problem or error.context)
         raise ParseError(f"yaml: line {line}: {problem}", line, column, problem) from error
-    except (yaml.YAMLError, UnicodeDecodeError) as error:
+    except UnicodeDecodeError as error:
+        raise ParseError(f"yaml: {_NOT_UTF_8}") from error
+    except yaml.YAMLError as error:
         raise ParseError(f"yaml: {' '.join(str(error).split())}") from error
     except RecursionError as error:
         raise ParseError("yaml: the document is nested too deeply") from error
@@ -221,6 +223,7 @@ class _CLoader(_Resolving, getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # ty
 _FastLoader = _CLoader if hasattr(yaml, "CSafeLoader") else None
 
 
+_NOT_UTF_8 = "found bytes that are not UTF-8"
 _INT = re.compile(r"[-+]?(?:0b_*+[01][01_]*|0o_*+[0-7][0-7_]*|0[0-7_]*|[1-9][0-9_]*|0x_*+[0-9a-fA-F][0-9a-fA-F_]*)")
 _FLOAT = re.compile(
     r"[-+]?(?:[0-9][0-9_]*(?:\.[0-9_]*)?|\.[0-9]+)(?:[eE][-+]?[0-9]+)?|[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN)"
