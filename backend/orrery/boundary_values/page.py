@@ -18,6 +18,7 @@ from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import JSON, HttpReply
 from orrery.simtest.outcome import BrokenInvariant
 from orrery.system.limits import OutOfTime, raising_limits
+from orrery.terminal.terminal import MAX_LINE
 
 Json = Any
 
@@ -79,7 +80,9 @@ class SimulatedPage:
         return status
 
     def type(self, line: str) -> int | None:
-        """Runs a line in the terminal. Returns its exit code, or None if it has to be stopped."""
+        """Runs a line in the terminal. Returns its exit code, or None if it is too long or has to be stopped."""
+        if len(line) > MAX_LINE:
+            return None
         command = self.run.terminal.run_once(line)
         self._wait(lambda: command.status is not None)
         if (status := command.status) is None:
