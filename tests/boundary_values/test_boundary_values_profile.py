@@ -42,6 +42,7 @@ def test_the_values_that_have_caused_errors_cause_none():
         LiveEntry("cron-job", (0, "status", "active", 0, "kind"), "a"),
         LiveEntry("cron-job", (0, "status", "lastScheduleTime"), "9999-12-31T23:59:59Z"),
         LiveEntry("job", (0, "status", "completedIndexes"), "0", "etcd"),
+        FieldEntry("node", (0, "status", "allocatable", "pods"), "1k"),
         FieldEntry("secrets", (0, "data", "token"), "sPrBpg=="),
         CommandEntry("""ssh cp-1 etcdctl put "/registry/configmaps/default/$(printf '\\260')" 1"""),
     ]

@@ -166,7 +166,7 @@ def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: in
     name = str(meta(document).get("name"))
     pods = [pod for _, pod in objects.all_of(PODS, time_ns) if dig(pod, "spec", "nodeName") == name
             and dig(pod, "status", "phase") not in ("Succeeded", "Failed")]
-    most = int(dig(document, "status", "allocatable", "pods", default=0))
+    most = quantity.units(dig(document, "status", "allocatable", "pods", default=0))
     yield StatusRow(
         key="pods", wanted=str(most), actual=str(len(pods)), wanted_count=most, actual_count=len(pods),
         state="good" if len(pods) <= most else "bad",
