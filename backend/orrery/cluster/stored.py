@@ -15,11 +15,13 @@ from orrery.cluster import scheduling
 from orrery.cluster.config import NODE_MASK, ClusterConfig
 from orrery.cluster.document import ConfigError, Field
 from orrery.cluster.load import checked
+from orrery.cluster.static_pods import manifest_text, static_pods
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig
 from orrery.machinery.pki.tls import VERSIONS
 from orrery.machinery.workloads.runtimes import RUNTIMES
 from orrery.node.kubelet.config import KubeletConfig
+from orrery.node.kubelet.manifests.manifest_file import BadManifest, static_pod
 
 
 class _StoredField(Field):
@@ -90,6 +92,17 @@ def check_stored(config: ClusterConfig, plain: Mapping[str, Any]) -> None:
     if config.scheduler is not None and not config.scheduler_plugins:  # reading a run must not execute plugins
         scheduling.checked_document(_StoredField.of(config.scheduler, "scheduler"))
     checked(config)
+    _check_manifests(config)
+
+
+def _check_manifests(config: ClusterConfig) -> None:
+    """Raises ConfigError if a setting, such as a port, makes a static Pod of the control plane invalid."""
+    host = config.control_planes[0]
+    for pod in static_pods(config, host) if config.control_plane_nodes else ():
+        try:
+            static_pod(manifest_text(pod).encode(), pod.path, host.name)
+        except BadManifest as error:
+            raise ConfigError(f"the settings of {pod.component} give an {error}") from None
 
 
 def _fields(field: Field) -> Iterator[Field]:
