@@ -77,7 +77,8 @@ CLUSTER_KEYS: dict[str, tuple[str, object]] = {
         "a [`KubeSchedulerConfiguration`](scheduler.md#configuration), the name of a file containing one, or "
         "`{configuration: FILE, plugins: [{file: my_plugin.py}]}`", _USUAL.scheduler),
     "encryptionConfiguration": (
-        "a Kubernetes `EncryptionConfiguration` using `aesgcm`, `aescbc`, `secretbox` or `identity`", None),
+        "a Kubernetes `EncryptionConfiguration` using `aesgcm`, `aescbc`, `secretbox` or `identity`. The page "
+        "decrypts what it shows, except for Secrets and ConfigMaps", None),
     "kubeadm": ("a [`ClusterConfiguration`](kubeadm.md)", None),
 }
 
