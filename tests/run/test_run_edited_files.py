@@ -25,6 +25,7 @@ RUN = to_text(new_run(1, default_config().replace(name="edited"), 0))
     ("config/service_subnet", "x", "service_subnet"), ("config/pod_subnet_ipv6", "x", "pod_subnet_ipv6"),
     ("config/latency/lan_jitter_ns", -1, "latency.lan_jitter_ns"), ("config/etcd_flags/metrics_urls", "", "metrics"),
     ("config/etcd_flags/metrics_urls", "http://127.0.0.1:0", "settings of etcd"),
+    ("config/workers/0/storage", "0Gi", "not a positive quantity"),
     ("config/tls/0", "SSL", "tls"), ("config/scheduler", {"x": "y"}, "scheduler"), ("config/objects", [{}], "objects"),
 ])
 def test_a_value_that_the_cluster_cannot_use_is_refused(path: str, value: object, problem: str) -> None:

@@ -16,7 +16,6 @@ from orrery.cluster.config import NODE_MASK, ClusterConfig
 from orrery.cluster.document import ConfigError, Field
 from orrery.cluster.load import checked
 from orrery.cluster.static_pods import manifest_text, static_pods
-from orrery.machinery import quantity
 from orrery.machinery.objects import dig
 from orrery.machinery.pki.tls import VERSIONS
 from orrery.machinery.workloads.runtimes import RUNTIMES
@@ -61,7 +60,7 @@ _CHECKS: Mapping[str, Callable[[Field], object]] = {
     r"control_planes": _not_empty,
     r"control_planes\[\d+]\.name": Field.name,
     r"(\w+\[\d+]|load_balancer|client|registry|cloud\.host)\.ip": Field.ip,
-    r"workers\[\d+]\.(cpu|memory|storage)": lambda field: quantity.nano(field.value),
+    r"workers\[\d+]\.(cpu|memory|storage)": Field.amount,
     r"workers\[\d+]\.runtime": lambda field: field.choice(*RUNTIMES),
     r"(workers\[\d+]\.)?kubelet": _kubelet_settings,
     r"kubernetes_version": _matching(r"(?a)\w[\w.+-]{0,127}", "v1.37.0"),
