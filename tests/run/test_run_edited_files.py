@@ -17,7 +17,7 @@ RUN = to_text(new_run(1, default_config().replace(name="edited"), 0))
     ("config/control_planes/0/name", "한 글", "is not a host name"),
     ("config/workers/0/ip", "10.0.0", r"workers\[0].ip: .* is not an IPv4 address"),
     ("config/workers/0/ip", "10.0.0.22", "is used by the hosts"),
-    ("config/workers/0/cpu", "four", r"workers\[0].cpu: quantities must match"),
+    ("config/workers/0/cpu", "four", r"workers\[0].cpu: .four. is not a positive quantity"),
     ("config/workers/0/runtime", "", r"workers\[0].runtime"),
     ("config/workers/0/kubelet", {"x": 1}, "is not a setting of the kubelet"),
     ("config/kubelet", {"pods_most": "many"}, "kubelet.pods_most: must be a value such as 110"),
