@@ -99,9 +99,9 @@ def _work(
     warnings.simplefilter("error", FutureWarning)  # a pattern that another Python would read differently
 
     def attempt(text: str) -> None:
+        _limit(resource.RLIMIT_CPU, math.ceil(time.process_time() + 3 * cpu_s + 1))  # for a hang in C code
         if time.monotonic() < end_s:
             parent.send((batch, text, ""))
-            _limit(resource.RLIMIT_CPU, math.ceil(time.process_time() + 3 * cpu_s + 1))  # for a hang in C code
             if finding := finding_of(target, text, cpu_s):
                 parent.send((batch, text, finding))
 
