@@ -97,6 +97,29 @@ def test_a_pod_does_not_fit_until_there_is_room():
     """, at=-2)
 
 
+@pytest.mark.parametrize("making_room", ["kubectl uncordon worker-1", "kubectl delete deployment other"])
+def test_only_the_action_that_has_made_room_says_so(making_room):
+    cluster = plain()
+    cluster.run("kubectl cordon worker-1")
+    cluster.simulation.actions.apply([workload("other", 2, container=THREE_CPU)])
+    cluster.wait(10)
+    cluster.simulation.actions.apply([workload("big", 1, container=THREE_CPU)])
+    cluster.wait(20)
+    cluster.type(making_room)
+    cluster.wait(5)
+    assert "Room made | Now there is room, so the scheduler assigns big-xxxxx" in cluster.transcript()
+
+
+def test_a_new_pod_takes_no_credit_for_room_that_appears_meanwhile():
+    cluster = plain()
+    cluster.simulation.actions.apply([workload("big", 4, container=THREE_CPU)])
+    cluster.wait(20)
+    cluster.click("add-worker", "cluster", 0)
+    cluster.run("kubectl run slow --image=nginx:missing")
+    cluster.wait(40)
+    assert "Room made" not in cluster.transcript() and "Room made" in cluster.transcript(-2)
+
+
 def test_a_pod_preempts_another():
     cluster = plain()
     cluster.run(PRIORITY)

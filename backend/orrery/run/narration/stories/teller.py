@@ -74,7 +74,7 @@ class Storyteller:
             return
         if any(each.may_own(event.pod, event.uid) for each in self.workloads):
             self.placement.decided(event)
-        elif self.is_latest and event.selected and event.uid in self._unplaced and self.story.steps:
+        elif event.flow in self.story.flows and event.selected and event.uid in self._unplaced and self.story.steps:
             self.story.tell(room_made(event))
 
     def stuck(self, workload: FollowedWorkload, obstacle: StoryObstacle) -> str:
