@@ -13,20 +13,20 @@
   const fields = untrack(() => command.form ?? []);
   const values = $state(Object.fromEntries(fields.map(({ name, value }) => [name, value])));
   const preview = new Loader<ActionPreview>();
-  let form: HTMLElement;
+  let form: HTMLElement | undefined;
 
   $effect(() => {
     const request = { action: command.id, of: command.of, values: { ...values } };
     untrack(() => void preview.ask(JSON.stringify(request), () => api.previewAction(request, actingAt()), true));
   });
-  onMount(() => {
-    const frame = requestAnimationFrame(() => {
-      const first = form.querySelector<HTMLElement>('input, select, [type=submit]');
-      first?.focus();
-      if (first instanceof HTMLInputElement) first.select();
-    });
-    return () => cancelAnimationFrame(frame);
-  });
+  // The popup first notes who had the focus. A whole frame later, somebody may be typing in another field already.
+  onMount(() => queueMicrotask(focusFirstField));
+
+  function focusFirstField(): void {
+    const first = form?.querySelector<HTMLElement>('input, select, [type=submit]');
+    first?.focus();
+    if (first instanceof HTMLInputElement) first.select();
+  }
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();

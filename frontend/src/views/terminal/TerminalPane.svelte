@@ -52,7 +52,7 @@
       shell?.feed(drawer.typed);
       drawer.typed = '';
     });
-    if (walked) requestAnimationFrame(() => document.querySelector<HTMLElement>('.pane [role=tab][aria-selected=true]')?.focus());
+    if (walked) queueMicrotask(() => document.querySelector<HTMLElement>('.pane [role=tab][aria-selected=true]')?.focus());
     walked = false;
     return () => element.remove();
   });

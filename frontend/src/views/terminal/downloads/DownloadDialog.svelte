@@ -109,7 +109,7 @@
     type(key);
   }
 
-  const focused = (element: HTMLElement) => void requestAnimationFrame(() => element.focus());
+  const focused = (element: HTMLElement) => queueMicrotask(() => element.focus());
 </script>
 
 <svelte:document ondrop={drop} onkeydowncapture={keys} />
