@@ -1,43 +1,30 @@
-"""The memory of components that crashed."""
+"""When a run's process collects all of its garbage."""
 
+import subprocess
+import sys
+
+PROGRAM = """
 import gc
-from collections.abc import Iterator
+from collections import deque
+from orrery.runner.collector import collect_rarely
 
-import pytest
-
-from orrery.cluster import default_config
-from orrery.kernel import SECOND
-from orrery.run.simulation import Simulation
-from orrery.runner.collector import MAX_ENDED, RunMemory
-from orrery.scheduler.component import Scheduler
-
-
-@pytest.fixture
-def without_collector() -> Iterator[None]:
-    """Python's own collections would free the components at other times."""
-    gc.collect()
-    gc.disable()
-    yield
-    gc.enable()
+kept = [[number] for number in range(300_000)]
+collect_rarely()
+recent, before = deque(maxlen=30_000), gc.get_stats()[2]["collections"]
+for number in range(60):
+    recent.extend([each] for each in range(30_000))
+    gc.collect(number % 2)
+print(gc.get_stats()[2]["collections"] - before)
+for number in range(60):
+    crashed = [[each] for each in range(30_000)]
+    crashed.append(crashed)
+    gc.collect(1)
+print(len(gc.get_objects()))
+"""
 
 
-@pytest.mark.long
-@pytest.mark.usefixtures("without_collector")
-def test_a_run_frees_crashed_components_when_there_are_many() -> None:
-    simulation = Simulation(1, default_config())
-    memory = RunMemory(simulation.kernel)
-    process = simulation.kernel.process("cp-1/kube-scheduler")
-
-    def schedulers() -> int:
-        return sum(type(found) is Scheduler for found in gc.get_objects())
-
-    running = schedulers()
-    for _ in range(MAX_ENDED - 1):
-        process.restart()
-        simulation.kernel.run_for(SECOND)
-        memory.free()
-    assert schedulers() == running + MAX_ENDED - 1, "a full collection takes too long for each of them"
-    process.restart()
-    simulation.kernel.run_for(SECOND)
-    memory.free()
-    assert schedulers() <= running + 1  # the last one may have a timer that is not due yet
+def test_there_is_a_full_collection_only_when_the_memory_has_grown():
+    printed = subprocess.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True, check=True).stdout
+    while_steady, objects = map(int, printed.split())
+    assert while_steady == 0
+    assert objects < 1_000_000, "without one, there would be two million"

@@ -225,11 +225,11 @@ def test_an_unfinished_step_can_be_paused_or_continued() -> None:
     seat = booted(RunViewer)
     seat.control(action="pause")
     seat.control(action="step", step="milestone")
-    assert not seat.live_run.pace.view().paused
+    assert not seat.live_run.pace_view().paused
     seat.control(action="pause")
     at_ns = seat.live_run.kernel.now_ns
     seat.play(0.5)
-    assert seat.live_run.kernel.now_ns == at_ns and seat.live_run.pace.view().paused
+    assert seat.live_run.kernel.now_ns == at_ns and seat.live_run.pace_view().paused
     seat.control(action="step", step="milestone")
     seat.control(action="play")
     seat.play(1.0)

@@ -13,7 +13,7 @@ from orrery.cluster import default_config
 from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.kernel.units import SECOND
 from orrery.records.time import ControlRequest
-from orrery.runner.collector import collect_rarely
+from orrery.runner.collector import collect_rarely, return_memory
 from orrery.runner.live_run import LiveRun
 from orrery.system.processes import run_child
 
@@ -68,12 +68,12 @@ def read(scale: float) -> Iterator[int]:
     run.control(ControlRequest(action="mode", mode="real-time"))
     answered: list[str] = []
     listener = CallListener(lambda item: None, lambda code, text: answered.append(code))
-    yield _resident_bytes(run)
+    yield _resident_bytes()
     for count in (READS_BEFORE, READS):
         for _ in range(int(count * scale)):
             run.etcd_calls.call(*GET_A, CallMetadata(), listener)
             run.play(BETWEEN_READS_S)
-        yield _resident_bytes(run)
+        yield _resident_bytes()
     assert answered.count("OK") > READS * scale * 0.99
 
 
@@ -82,18 +82,18 @@ def break_things(scale: float) -> Iterator[int]:
     run = _run()
     run.actions.apply([WEB])
     run.actions.chaos(on=True, seed=1, wild=False)
-    yield _resident_bytes(run)
+    yield _resident_bytes()
     for part in (0.5, 1.0):
         while run.kernel.now_ns < CHAOS_S * scale * part * SECOND:
             for _ in range(STEPS):
                 run.kernel.run_for(STEP_NS)
                 run.store.drain()  # the changes for viewers
-            run.memory.free()  # as a run's process does before each checkpoint
-        yield _resident_bytes(run)
+            return_memory()  # as a run's process does before each checkpoint
+        yield _resident_bytes()
 
 
-def _resident_bytes(run: LiveRun) -> int:
-    run.memory.free()
+def _resident_bytes() -> int:
+    return_memory()
     return resident_bytes()
 
 

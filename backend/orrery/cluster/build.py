@@ -150,7 +150,7 @@ def join_worker(cluster: Cluster, worker: WorkerConfig, subnets: PodSubnets, ip6
     outside = LinkProfile(config.latency.outside_ns, config.latency.outside_jitter_ns)
     kernel.network.set_profile(worker.name, config.registry.name, outside)
     cluster.joined[worker.name] = worker
-    cluster.pods.nodes.pop(subnets.reused_from, None)
+    cluster.pods.remove(subnets.reused_from)
     _add_worker(cluster, worker, subnets, _registry_of(config))
 
 

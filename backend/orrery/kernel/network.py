@@ -7,7 +7,7 @@ sends nothing. Sizes and bandwidth are not simulated here; image pulls, which tr
 duration.
 """
 
-from collections.abc import Callable
+from collections.abc import Collection, Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -75,6 +75,7 @@ class Network:
         self.kernel = kernel
         self._names: dict[str, Host] = {}
         self._links: dict[tuple[str, str], Link] = {}
+        self._faulty: dict[str, dict[str, None]] = {}  # by host: the other ends of its links that have a fault
         self._profiles: dict[tuple[str, str], LinkProfile] = {}
         self.default_profile = LinkProfile()
         self._messages = 0
@@ -126,6 +127,10 @@ class Network:
         link = self._links.get((a, b) if a <= b else (b, a))
         return None if link is None or link.healthy else link
 
+    def faulty_peers(self, host: str) -> Collection[str]:
+        """The hosts whose link to this one has a fault."""
+        return self._faulty.get(host, ())
+
     def set_profile(self, a: str, b: str, profile: LinkProfile) -> None:
         self._profiles[(a, b) if a <= b else (b, a)] = profile
         self.link(a, b).profile = profile
@@ -176,6 +181,11 @@ class Network:
         return self.default_profile
 
     def _changed(self, link: Link) -> None:
+        for end, other in ((link.a, link.b), (link.b, link.a)):
+            if link.healthy:
+                self._faulty.get(end, {}).pop(other, None)
+            else:
+                self._faulty.setdefault(end, {})[other] = None
         number = self.kernel.trace.emit(
             LinkChanged(
                 source=f"{link.a}|{link.b}", a=link.a, b=link.b, cut_a_to_b=link.is_cut(link.a),

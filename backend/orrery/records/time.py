@@ -18,6 +18,8 @@ class Pace(Model):
     focus: int | None           # the flow in focus
     waiting_requests: int = 0   # requests of real clients that wait while the clock is paused
     every_message: bool = False # the cinematic pace shows every message, and not only the story
+    frame_ms: float = 25.0      # real time until the next batch, while the clock runs
+    most_rate: float | None = None  # the rate that the machine reaches, if it is too slow for the chosen one
 
 
 class PlaybackSegment(Model):

@@ -5,7 +5,7 @@ the timeline, and the part is rebuilt from the cluster's current state when reco
 (`orrery.run.projections.rebuilding`).
 
 After MAX_ERRORS errors a part is not called until it is rebuilt. The pause before a rebuild doubles each time, up to
-LONGEST_PAUSE. Pauses are counted in calls of `rebuild_due`: about forty a second while a page is open.
+LONGEST_PAUSE. Pauses are counted in calls of `rebuild_due`: 8 to 40 a second while a page is open.
 """
 
 import logging

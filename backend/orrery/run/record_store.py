@@ -22,9 +22,10 @@ MARKS_KEPT = 2_000
 MARKS_PACKED = 100  # of these, compressed together: one takes 1,500 bytes, but 30 once it is compressed
 MAX_MESSAGES = 400  # drawn one by one in a batch; further ones are grouped by hop
 MAX_IN_FLIGHT = 5_000
+WHOLE_BATCH_NS = 1 << 62
 
 Build = Callable[[], Record | None]
-Hop = tuple[str, str, str]
+Hop = tuple[str, str, str, int]
 
 
 @dataclass(slots=True)
@@ -55,6 +56,7 @@ class RecordStore:
         self.records: dict[str, Record] = {}
         self.marks = PackedList[Mark](1, chunk=MARKS_PACKED)
         self.in_flight: dict[int, MessageSent] = {}
+        self.group_ns = WHOLE_BATCH_NS  # messages are only counted together within such a span
         self.polls: list[Callable[[], object]] = []
         self._dirty: dict[str, tuple[int, Build]] = {}
         self._failed: dict[str, tuple[int, Build]] = {}  # records that could not be made, until they are tried again
@@ -71,7 +73,7 @@ class RecordStore:
     def send(self, event: MessageSent) -> None:
         """A message was sent. Heartbeats, and messages above MAX_MESSAGES, are only counted by hop."""
         if event.quiet or len(self._messages) >= MAX_MESSAGES:
-            hop = (event.source, event.target, event.protocol)
+            hop = (event.source, event.target, event.protocol, event.time_ns // self.group_ns)
             first, count = self._grouped.get(hop, (event, 0))
             self._grouped[hop] = (first, count + 1)
         else:
@@ -119,13 +121,18 @@ class RecordStore:
         self._marks, self._messages, self._outcomes, self._grouped = [], [], [], {}
         self.in_flight = {}
 
-    def settle(self) -> list[RecordChange]:
-        """Makes the touched records, and returns those that differ from before."""
+    def _poll(self) -> None:
         for part in self.guard.rebuild_due():
             again = {record_id: each for record_id, each in self._failed.items() if part_of(each[1]) == part}
             self._dirty = again | self._dirty
         for poll in list(self.polls):
             self.guard.call(part_of(poll), poll, otherwise=None)
+
+    def settle(self, *, polls: bool = True) -> list[RecordChange]:
+        """Makes the touched records, and returns those that differ from before. `polls` may be left out if the
+        simulation has not moved since the last time."""
+        if polls:
+            self._poll()
         changes = []
         dirty, self._dirty = self._dirty, {}
         for record_id, (t_ns, build) in dirty.items():
@@ -144,10 +151,10 @@ class RecordStore:
                 changes.append(RecordChange(t_ns=t_ns, id=record_id, record=record))
         return changes
 
-    def drain(self) -> Changes:
+    def drain(self, *, polls: bool = True) -> Changes:
         """What is new since the last drain."""
         messages = [view(event) for event in self._messages]
         messages += [view(event, count) for event, count in self._grouped.values()]
-        news = Changes(self.settle(), messages, self._outcomes, self._marks)
+        news = Changes(self.settle(polls=polls), messages, self._outcomes, self._marks)
         self._messages, self._grouped, self._outcomes, self._marks = [], {}, [], []
         return news

@@ -47,9 +47,9 @@ class BatchSender:
     def send(self, segment: PlaybackSegment) -> None:
         self._send(self._store.drain(), segment)
 
-    def send_rest(self) -> None:
+    def send_rest(self, *, polls: bool = True) -> None:
         """Sends what has changed since the last segment, if anything has."""
-        changes = self._store.drain()
+        changes = self._store.drain(polls=polls)
         has_content = changes.changes or changes.messages or changes.outcomes or changes.marks
         if has_content or self._withheld.has_changed or self._branches_changed or self._sent_pace != self._pace():
             self._send(changes)

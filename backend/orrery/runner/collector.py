@@ -1,8 +1,9 @@
 """Memory of a run's process: Python's garbage collector runs less often, and freed memory goes back to the system.
 
 A cluster consists of millions of long-lived objects with few reference cycles. With Python's defaults, the collector
-takes a third of the time and frees next to nothing. But the state of a crashed component is one big cycle, up to ten
-megabytes, so a run with many crashes needs a full collection from time to time.
+takes a third of the time and frees next to nothing. A full collection also stops a large run for seconds, and copies
+the memory that it shares with its checkpoints. But the state of a crashed component is one big cycle, up to ten
+megabytes, so there is a full collection whenever the memory has grown enough.
 """
 
 import ctypes
@@ -13,16 +14,33 @@ import warnings
 from collections.abc import Callable
 from functools import cache
 
-from orrery.kernel import Kernel
-
-MAX_ENDED = 20  # crashed components that wait for a full collection, which takes a third of a second
 YOUNG = 20_000  # threshold of generation 0; Python's default is 700
-MIDDLE, OLD = 20, 2  # thresholds of generations 1 and 2
+MIDDLE = 20  # of generation 1
+DUE, NEVER = 0, 1 << 30  # of generation 2
+GROWTH = 1.4  # of the number of objects since the last full collection
 
 
 def collect_rarely() -> None:
-    """Sets the thresholds for this process."""
-    gc.set_threshold(YOUNG, MIDDLE, OLD)
+    """Sets the collector's thresholds for this process."""
+    gc.set_threshold(YOUNG, MIDDLE, NEVER)
+    if not any(isinstance(each, FullCollections) for each in gc.callbacks):
+        gc.callbacks.append(FullCollections())
+
+
+class FullCollections:
+    """Allows a full collection only after growth. Python's own rule also counts the objects that have replaced others,
+    as events do all the time. A Python that cannot count its objects reports 0, and so follows its own rule."""
+
+    def __init__(self) -> None:
+        self._most = sys.getallocatedblocks() * GROWTH
+
+    def __call__(self, phase: str, info: dict[str, int]) -> None:
+        if phase != "stop" or info["generation"] == 0:
+            return
+        blocks = sys.getallocatedblocks()
+        if info["generation"] == 2:
+            self._most = blocks * GROWTH
+        gc.set_threshold(YOUNG, MIDDLE, DUE if blocks >= self._most else NEVER)
 
 
 def ignore_ended_clusters() -> None:
@@ -30,22 +48,6 @@ def ignore_ended_clusters() -> None:
     usual = sys.unraisablehook
     sys.unraisablehook = lambda failure: None if inspect.iscoroutine(failure.object) else usual(failure)
     warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)
-
-
-class RunMemory:
-    """Frees the memory that a run no longer needs."""
-
-    def __init__(self, kernel: Kernel) -> None:
-        self._kernel = kernel
-        self._restarts = 0  # of all components, until the last full collection
-
-    def free(self) -> None:
-        """Takes about a millisecond, unless many components have ended."""
-        restarts = sum(process.restarts for host in self._kernel.hosts.values() for process in host.processes.values())
-        if restarts - self._restarts >= MAX_ENDED:
-            self._restarts = restarts
-            gc.collect()
-        return_memory()
 
 
 def return_memory() -> None:

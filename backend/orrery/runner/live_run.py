@@ -13,7 +13,7 @@ from typing import Any
 
 import orrery
 from orrery.cluster import ClusterConfig
-from orrery.kernel import Input, Process, localized
+from orrery.kernel import SECOND, Input, Process, localized
 from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.records.frames import RecordSnapshot
 from orrery.records.time import ControlRequest, Pace, RunInfo
@@ -23,9 +23,10 @@ from orrery.run.menus.clicks import Clicks
 from orrery.run.narration.sequence import Sequences
 from orrery.run.pace.controller import PaceController
 from orrery.run.pace.patience import Patience
+from orrery.run.record_store import WHOLE_BATCH_NS
 from orrery.run.simulation import Simulation
 from orrery.runner.batches import BatchSender
-from orrery.runner.collector import RunMemory
+from orrery.runner.frame_times import FRAME_S, FrameTimes
 from orrery.runner.promises import WallTimers
 from orrery.runner.protocol import CLIENT_S, RunSettings
 from orrery.runner.run_clock import RunClock
@@ -36,6 +37,7 @@ from orrery.teaching.exercises.shortcuts import ShortcutRefused
 from orrery.teaching.scenes.player import ScenePlayer
 
 BUDGET_S = 0.018  # computing time of a step, so that requests are answered in between
+CALM_BUDGET_S = 0.05  # and of the rarer steps while nothing happens
 ANSWER_S = 20.0  # how long an action waits for the cluster, also if its page is closed meanwhile
 CHECK_S = 0.05  # how often a client that waits for the clock looks at it
 ETCD = "etcd"  # the name of a member's process
@@ -110,7 +112,7 @@ class LiveRun(Simulation):
         self.settings = RunSettings()
         self.clicks = Clicks(self)
         self.exercise = ExerciseRun(self, self._begin_attempt)
-        self.memory = RunMemory(self.kernel)
+        self.frames = FrameTimes()
         self.pace = PaceController(self.kernel, self.store, self.projections, self.clock.look_s)
         self.pace.is_acting = lambda: self.trials.is_busy
         self.timers = WallTimers(self.clock.now_s)
@@ -183,6 +185,7 @@ class LiveRun(Simulation):
 
     def poke(self) -> None:
         self.is_poked = True
+        self.frames.wake()
 
     def take_poke(self) -> bool:
         was_poked, self.is_poked = self.is_poked, False
@@ -230,9 +233,13 @@ class LiveRun(Simulation):
         pace.watched = (player is not None and player.state == "playing") or self.audience.is_watching
         pace.pages_animate = self.audience.animates
         pace.pages_tell = player is None and self.exercise.attempt is None
-        for segment in pace.advance(wall_s, BUDGET_S) if player is None else player.advance(pace, wall_s, BUDGET_S):
+        is_calm = self.frames.frame_s > FRAME_S
+        budget_s, polled_at = CALM_BUDGET_S if is_calm else BUDGET_S, None
+        self.store.group_ns = round(FRAME_S * SECOND) if is_calm else WHOLE_BATCH_NS  # as many are drawn as otherwise
+        for segment in pace.advance(wall_s, budget_s) if player is None else player.advance(pace, wall_s, budget_s):
             self.batches.send(segment)
-        self.batches.send_rest()
+            polled_at = self.kernel.trace.count
+        self.batches.send_rest(polls=polled_at != self.kernel.trace.count)
 
     def tick(self, wall_s: float) -> None:
         """Holds the run's clock, moves it forward by one frame, and plays that frame."""
@@ -264,6 +271,7 @@ class LiveRun(Simulation):
         self._left += (self.timers, self.pace.patience, self.player)
         self.id = secrets.token_hex(6)
         self.clock.release()
+        self.frames.stop()
         self.timers = WallTimers(self.clock.now_s)
         self.pace.patience = Patience(self.clock.look_s)
         self.pace.after_slice = lambda: False
@@ -283,7 +291,7 @@ class LiveRun(Simulation):
         return self.batches.snapshot()
 
     def pace_view(self) -> Pace:
-        return self.pace.view(self.audience.waiting_requests)
+        return self.pace.view(self.audience.waiting_requests, 1e3 * self.frames.frame_s, self.frames.most_rate)
 
     def info(self) -> RunInfo:
         now_ns, recorder = self.kernel.now_ns, self.batches.recorder

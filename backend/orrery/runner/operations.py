@@ -77,7 +77,7 @@ def _count_viewers(run: LiveRun, call: OpenCall) -> None:
 def _announce(run: LiveRun, call: OpenCall) -> None:
     """Takes the branches of the server, for the pages, and this branch's own settings."""
     run.configure(RunSettings(*call.arguments["settings"]))
-    if run.settings.saves_cpu:
+    if run.settings.saves_memory:
         run.history.save_memory()
     run.batches.announce(tuple(BranchView.model_validate_json(view) for view in call.arguments["branches"]))
     run.poke()

@@ -4,7 +4,9 @@ from collections.abc import Callable
 from time import monotonic
 from typing import Any
 
+from orrery.kernel import SECOND
 from orrery.runner.calls import OpenCall
+from orrery.runner.frame_times import FRAME_S, FrameWork
 from orrery.runner.live_run import LiveRun
 from orrery.runner.pipe import RunPipe
 from orrery.runner.run_folder import Journal, Position
@@ -13,11 +15,8 @@ from orrery.runner.side_replay import SideReplay
 from orrery.teaching.exercises.progress import progress_of
 from orrery.teaching.exercises.side_work import DueWork, due_work, has_due_work, take_result
 
-FRAME_S = 1 / 40  # between two frames while the clock runs
-IDLE_S = 0.25  # and while it is paused
-CALM_S = 1 / 6  # and in a student's branch while time passes in real time and nobody asks for anything
-CALM_AFTER_S = 1.0  # since the last request
-LONGEST_S = 0.1  # real time that a frame covers at most, so that a laptop that slept does not jump ahead
+IDLE_S = 0.25  # between two frames while the clock is paused
+LATEST_S = 0.075  # a frame that is later does not cover the rest, so that a laptop that slept does not jump ahead
 
 
 class PlayingRun:
@@ -25,7 +24,9 @@ class PlayingRun:
 
     def __init__(self, run: LiveRun, journal: Journal, pipe: RunPipe, tell: Callable[[str, Any], object]) -> None:
         self.run, self._journal, self._pipe, self._tell = run, journal, pipe, tell
-        self._last_s = self._asked_s = monotonic()
+        self._last_s = monotonic()
+        self._announced_s = FRAME_S  # the time until the next frame, as the last one has told the pages
+        self._work = FrameWork()  # of the last frame
         self._told: dict[str, object] = {"problem": ""}
         self._side_work: SideFork | SideReplay | None = None
         self._side_call: OpenCall
@@ -33,14 +34,11 @@ class PlayingRun:
         run.kernel.inbox.on_input = journal.add
         run.batches.listeners.append(lambda batch: tell("batch", batch))
 
-    def note_request(self) -> None:
-        self._asked_s = monotonic()
-
     def wait_s(self) -> float:
         run = self.run
         if run.is_poked or (run.runs_ahead and not run.clock.is_held):
             return 0.0
-        between_s = frame_s(run, monotonic() - self._asked_s) if run.pace.running and self._is_awake else IDLE_S
+        between_s = run.frames.frame_s if run.pace.running and self._is_awake else IDLE_S
         left_s, next_s = between_s - (monotonic() - self._last_s), run.timers.next_s()
         return max(0.0, left_s if next_s is None else min(left_s, next_s))
 
@@ -52,7 +50,7 @@ class PlayingRun:
             take_result(run.exercise, result)
             run.poke()
             self._side_call.end()
-        if run.take_poke() or monotonic() - self._last_s >= FRAME_S or run.runs_ahead:
+        if run.take_poke() or monotonic() - self._last_s >= run.frames.frame_s or run.runs_ahead:
             self._make_frame()
         self._journal.flush()
         recorder = run.batches.recorder
@@ -99,23 +97,30 @@ class PlayingRun:
 
     def _make_frame(self) -> None:
         run, kernel, pace, now_s = self.run, self.run.kernel, self.run.pace, monotonic()
+        if run.clock.is_held or not (pace.running and self._is_awake):
+            run.frames.stop()
         if run.clock.is_held:
             run.batches.send_rest()
         elif self._is_awake:
-            passed_s = min(now_s - self._last_s, LONGEST_S + CALM_S * run.settings.saves_cpu)
-            run.store.guard.call_always("a frame", run.play, passed_s, otherwise=None)
+            self._play(now_s - self._last_s)
         self._last_s, digest = now_s, self.tell_state()
         self.tell_attempt()
         self._journal.reach(Position(kernel.now_ns, kernel.steps, pace.mode, pace.paused, pace.factor, digest))
+
+    def _play(self, real_s: float) -> None:
+        run, pace, frames = self.run, self.run.pace, self.run.frames
+        begin_s, begin_ns, covered_s = monotonic(), run.kernel.now_ns, min(real_s, self._announced_s + LATEST_S)
+        is_calm = pace.mode != "fastest" and pace.rate == pace.factor == 1 and not pace.owed_ns and run.player is None
+        if pace.running:
+            chosen_rate = pace.factor if pace.mode == "real-time" else min(pace.factor, 1)
+            frames.note(self._work._replace(real_s=real_s), chosen_rate)
+        if not is_calm:
+            frames.wake()
+        self._announced_s = frames.frame_s
+        run.store.guard.call_always("a frame", run.play, covered_s, otherwise=None)
+        self._work = FrameWork(0.0, monotonic() - begin_s, (run.kernel.now_ns - begin_ns) / SECOND)
 
     def _tell_change(self, name: str, data: object) -> None:
         if data != self._told.get(name):
             self._told[name] = data
             self._tell(name, data)
-
-
-def frame_s(run: LiveRun, asked_ago_s: float) -> float:
-    """The time between two frames while the clock runs."""
-    pace = run.pace
-    is_calm = not pace.paused and pace.mode != "fastest" and pace.rate == pace.factor <= 1 and run.player is None
-    return CALM_S if run.settings.saves_cpu and is_calm and asked_ago_s > CALM_AFTER_S else FRAME_S

@@ -27,7 +27,7 @@ from orrery.run.trials.forks import CopyLost, Resumed, has_fork, in_fork, resume
 from orrery.runner.attempts import prepare
 from orrery.runner.calls import CallServer, OpenCall
 from orrery.runner.checkpoints import Checkpoints
-from orrery.runner.collector import collect_rarely
+from orrery.runner.collector import collect_rarely, return_memory
 from orrery.runner.demo import begin_with_shop
 from orrery.runner.input_trial import try_inputs
 from orrery.runner.live_run import LiveRun, boot
@@ -122,8 +122,6 @@ class RunProcess:
         self._begin_step()
         for message in self._messages.feed(received):
             self._server.take(message)
-            if self._playing is not None:
-                self._playing.note_request()
         if self._pipe.is_closed:  # another process may open the run now
             return
         if self._job is not None:
@@ -227,7 +225,7 @@ class RunProcess:
         now_ns = run.kernel.now_ns
         self._checkpoints.limit(run.settings.checkpoint_bytes, max(now_ns, present_ns))
         if at_once or self._checkpoints.is_due(now_ns):
-            run.memory.free()  # before it is copied
+            return_memory()  # before it is copied
             self._checkpoints.take(now_ns)
 
     def _resume(self, call: OpenCall) -> None:

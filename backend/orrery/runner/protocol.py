@@ -46,7 +46,7 @@ class RunSettings(NamedTuple):
     name: str = "main"
     plays_unwatched: bool = True  # False: it stops while nobody looks at it or works with it
     is_frozen: bool = False  # students' branches are paused while the class votes
-    saves_cpu: bool = False  # it sends fewer batches while nothing happens: a class has a run for each student
+    saves_memory: bool = False  # it compresses its events sooner: a class has a run for each student
     checkpoint_bytes: int = 0  # the memory for copies of the run at earlier instants
     ends_s: float = 0.0  # when the time of its exam is up, in Unix seconds; 0: never
 

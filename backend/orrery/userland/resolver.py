@@ -9,6 +9,7 @@ from ipaddress import ip_address
 from orrery.kernel import SECOND, ConnectionRefused, RpcError
 from orrery.machinery.digits import is_decimal
 from orrery.machinery.ip_families import IPV4, IPV6, canonical, family_of
+from orrery.machinery.kept_results import kept_for_short_texts
 from orrery.userland.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsQuery
 
 HOSTS = "/etc/hosts"
@@ -53,6 +54,7 @@ class ResolverConfig:
             yield whole
 
 
+@kept_for_short_texts
 def is_address(text: str) -> bool:
     try:
         ip_address(text)
@@ -61,6 +63,7 @@ def is_address(text: str) -> bool:
     return "%" not in text
 
 
+@kept_for_short_texts
 def read_config(text: str) -> ResolverConfig:
     """Reads resolv.conf; like the C library, it ignores what it does not know, and limits numbers."""
     servers, search, options = list[str](), tuple[str, ...](), dict[str, int]()
@@ -141,6 +144,7 @@ def hosts_entries(text: str) -> list[list[str]]:
     return [words for words in lines if words[1:] and is_address(words[0])]
 
 
+@kept_for_short_texts
 def address_in_hosts(text: str, name: str, family: str = "") -> str:
     """The address of a name in /etc/hosts; "" if it is not there."""
     return preferred_address([ip for ip, *names in hosts_entries(text) if name in names], family)

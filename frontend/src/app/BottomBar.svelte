@@ -62,6 +62,8 @@
         <span class="clip text-brass weight-600 no-phone" data-testid="behind">{t('animation.behind', { time: secondsText(Math.max(1, Math.floor(store.endNs / 1e9) - store.second) * 1e9) })}</span>
       {:else if store.pace.waiting_requests > 0 && store.pace.paused}
         <span class="waiting clip text-amber weight-600" title={t('clock.waiting', { count: store.pace.waiting_requests })}>{t('clock.waiting', { count: store.pace.waiting_requests })}</span>
+      {:else if store.pace.most_rate != null && !store.pace.paused}
+        <span class="clip text-amber weight-600" role="status" title={t('clock.overloadedHint')} data-testid="overloaded">{t('clock.overloaded', { rate: rateText(store.pace.most_rate) })}</span>
       {:else}
         <span class="rate text-ink weight-650" data-testid="rate">{rate < 1e-4 ? t('speed.still') : t('speed.rate', { rate: rateText(rate) })}</span>
       {/if}

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 8f66b7a1c4ae29d6269a7cb900dd0b9a1b01a36bd095a683d46f9ae4d0cb77f9
+// schema sha256 d118bbe6c37a1ebb48352939be44e76e35f0e86c66b6b4feeff4bbdad696336e
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2996,7 +2996,9 @@ export interface Pace {
   every_message: boolean;
   factor: number;
   focus: number | null;
+  frame_ms: number;
   mode: "cinematic" | "real-time" | "fastest";
+  most_rate: number | null;
   paused: boolean;
   rate: number;
   waiting_requests: number;

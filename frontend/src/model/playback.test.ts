@@ -65,6 +65,32 @@ describe('the playback clock', () => {
     }
   });
 
+  it('moves evenly while the frames of the server become longer, and shows a click at once', () => {
+    const playback = new Playback();
+    playback.reset(0);
+    const steps: number[] = [];
+    let [sentMs, nowMs, frameMs] = [0, 0, 25];
+    const send = () => {
+      playback.push({ from_ns: sentMs, to_ns: nowMs, wall_ms: nowMs - sentMs });
+      playback.expectEvery(frameMs);
+      sentMs = nowMs;
+    };
+    for (; nowMs < 8000; nowMs += 1) {
+      if (nowMs - sentMs >= frameMs) {
+        frameMs = Math.min(125, 25 * (1 + Math.floor(nowMs / 1000)));
+        send();
+      }
+      if (nowMs % 16 === 0) steps.push(-playback.displayNs + playback.advance(16));
+    }
+    const speeds = steps.slice(30).map((step) => step / 16);
+    expect(Math.min(...speeds)).toBeGreaterThan(0.85);
+    expect(Math.max(...speeds)).toBeLessThan(1.15);
+    frameMs = 25;
+    send();
+    play(playback, 4);
+    expect(playback.displayNs).toBeGreaterThanOrEqual(nowMs);
+  });
+
   it('jumps to the present if it is far behind', () => {
     const playback = new Playback();
     playback.reset(0);

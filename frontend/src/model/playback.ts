@@ -2,13 +2,17 @@
  * The clock of the screen.
  *
  * The server sends segments of virtual time, each with the milliseconds in which to show it. They are played in order with
- * a small delay (`TARGET_MS`), slightly faster or slower when the delay changes, so that the picture does not stutter.
+ * a delay of one frame of the server and a margin, slightly faster or slower when the delay changes, so that the picture
+ * does not stutter. The server's frames are longer while nothing happens.
  * In the past the clock is paused, or plays the recording forward or backward.
  */
 import type { PlaybackSegment } from '../wire';
 import { StoryPlayer } from './storyPlayer';
 
-const TARGET_MS = 40;
+const MARGIN_MS = 25;
+export const FRAME_MS = 25;
+/** How much faster it plays off a delay that is no longer needed. */
+const HURRY = 2;
 const LATE_MS = 1500;
 /** Maximum delay while `patient` is set. */
 const PATIENT_MS = 90_000;
@@ -17,6 +21,9 @@ export class Playback {
   private queue: PlaybackSegment[] = [];
   private spentMs = 0;
   private queuedMs = 0;
+  private frameMs = FRAME_MS;
+  private sinceSegmentMs = 0;
+  private needlessMs = 0;
   private liveNs = 0;
   private untilNs = Infinity;
   private scrubbedNs: number | null = null;
@@ -69,7 +76,14 @@ export class Playback {
     this.liveNs = ns;
   }
 
+  /** Sets the real time between the server's frames. Shorter ones follow a click, which should be seen at once. */
+  expectEvery(frameMs: number): void {
+    this.needlessMs = Math.max(0, this.needlessMs + this.frameMs - frameMs);
+    this.frameMs = frameMs;
+  }
+
   push(segment: PlaybackSegment): void {
+    this.sinceSegmentMs = 0;
     this.queue.push(segment);
     this.queuedMs += segment.wall_ms;
     if (this.backlogMs > (this.patient ? PATIENT_MS : 2 * LATE_MS)) this.catchUp();
@@ -98,7 +112,10 @@ export class Playback {
   /** Advances by `wallMs` and returns the instant to show. */
   advance(wallMs: number): number {
     if (this.backlogMs > LATE_MS && !this.patient) this.catchUp();
-    let left = this.held && this.live ? 0 : wallMs * this.speed();
+    const hurriedMs = Math.min(this.needlessMs, HURRY * wallMs);
+    let left = this.held && this.live ? 0 : wallMs * this.speed() + hurriedMs;
+    this.needlessMs -= hurriedMs;
+    this.sinceSegmentMs += wallMs;
     while (this.queue.length > 0) {
       const piece = this.queue[0]!;
       const remaining = piece.wall_ms - this.spentMs;
@@ -127,15 +144,16 @@ export class Playback {
   }
 
   private speed(): number {
-    const off = this.backlogMs - TARGET_MS;
+    const delayMs = this.backlogMs + Math.min(this.sinceSegmentMs, this.frameMs) - this.needlessMs;
+    const off = delayMs - this.frameMs - MARGIN_MS;
     if (this.patient && off > 0) return 1;
     if (this.paused && off < 0) return 1;
-    return Math.min(3, Math.max(0.6, 1 + off / (off > 0 ? 250 : 100)));
+    return Math.min(3, Math.max(0.6, 1 + off / 250));
   }
 
   /** Drops all but the last segments, so that a tab that was hidden is up to date at once. */
   private catchUp(): void {
-    while (this.queue.length > 1 && this.backlogMs > TARGET_MS + 100) {
+    while (this.queue.length > 1 && this.backlogMs > this.frameMs + MARGIN_MS + 100) {
       const piece = this.queue.shift()!;
       this.queuedMs -= piece.wall_ms;
       this.spentMs = 0;

@@ -9,7 +9,7 @@ import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import { type Band, bandsOf, type FirstLeader, firstLeaderOf } from '../model/bands';
 import { momentAt, walkMoments } from '../model/moments';
-import { Playback } from '../model/playback';
+import { FRAME_MS, Playback } from '../model/playback';
 import { Recording, ShownMessages } from '../model/recording';
 import { type ConnectionState, FrameSocket } from '../model/socket';
 import { beginOf, endOf, momentsOf, readingTimeMs, storyAt } from '../model/stories';
@@ -83,7 +83,7 @@ const TYPES: RecordType[] = [
   'chapter-step',
   'details',
 ];
-const NO_PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0, focus: null, waiting_requests: 0, every_message: false };
+const NO_PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0, focus: null, waiting_requests: 0, every_message: false, frame_ms: FRAME_MS, most_rate: null };
 
 const DRAWN: RecordType[] = ['host', 'component', 'link', 'node', 'pod', 'app', 'traffic', 'wait', 'quorum'];
 const MOST_INSTANTS = 40;
@@ -471,6 +471,7 @@ export class Store {
     currentBranch.go(snapshot.run.branch);
     this.follow(snapshot.branches);
     this.present = this.pace = snapshot.pace;
+    this.playback.expectEvery(snapshot.pace.frame_ms ?? FRAME_MS); // recordings of earlier releases have none
     this.seq = snapshot.seq;
     if (!same || this.playback.live) {
       this.playback.reset(snapshot.now_ns);
@@ -493,6 +494,7 @@ export class Store {
     this.recording.live.extend(batch);
     this.playback.push(batch.stretch);
     if (batch.pace) this.present = batch.pace;
+    if (batch.pace) this.playback.expectEvery(batch.pace.frame_ms ?? FRAME_MS);
     if (batch.pace && this.live && !this.isBehind) this.pace = batch.pace;
     if (batch.branches) this.follow(batch.branches);
     if (batch.digest && this.run) this.run = { ...this.run, digest: batch.digest };

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import lru_cache
 from typing import NamedTuple
 
 from orrery.node.proxy import hns, iptables, ipvs, ipvs_iptables, nft, walk_nft
-from orrery.node.proxy.config import IPVS, KERNELSPACE, NFTABLES, USERSPACE, ProxyConfig
+from orrery.node.proxy.config import IPTABLES, IPVS, KERNELSPACE, NFTABLES, USERSPACE, ProxyConfig
 from orrery.node.proxy.ipsets import members
 from orrery.node.proxy.iptables import Tables
 from orrery.node.proxy.rules import Destination, Jump, RuleTable, ServiceRules, is_in, table_of
@@ -14,6 +15,7 @@ from orrery.node.proxy.walk import ESTABLISHED, NEW, PacketWalk, travel
 from orrery.node.proxy.walk_iptables import IptablesWalker
 
 _LONGEST = 300  # a map of nftables lists every endpoint
+_FEW = 8  # endpoints whose rules are printed once for all packets
 
 
 class RoutedPacket(NamedTuple):
@@ -88,11 +90,26 @@ class NodeRules:
             walk.translate(endpoint.ip, endpoint.port)
 
 
-@lru_cache(maxsize=1024)
 def matched_rules(
     service: ServiceRules | None, node: str, node_ip: str, config: ProxyConfig, packet: RoutedPacket
 ) -> tuple[str, ...]:
-    """``service``: one that has the packet's address. The rules of the others do not match, so they are left out."""
+    """Returns the rules that a packet matches. ``service`` has the packet's address. The rules of other Services do not
+    match, and in iptables neither do those of other endpoints, so they are not printed in the first place."""
+    if service is not None and config.mode == IPTABLES and len(service.cluster) > _FEW:
+        service = replace(service, cluster=_chosen(service.cluster, packet), local=_chosen(service.local, packet))
+    return _matched(service, node, node_ip, config, packet)
+
+
+def _chosen(jumps: tuple[Jump, ...], packet: RoutedPacket) -> tuple[Jump, ...]:
+    """Returns the packet's endpoint, or else any one: a chain without endpoints has other rules."""
+    chain = packet.jump.chain if packet.jump is not None else ""
+    return tuple([jump for jump in jumps if jump.chain == chain]) or jumps[:1]
+
+
+@lru_cache(maxsize=1024)
+def _matched(
+    service: ServiceRules | None, node: str, node_ip: str, config: ProxyConfig, packet: RoutedPacket
+) -> tuple[str, ...]:
     lines = _with_only(service, node, node_ip, config).walk(packet).matched
     return tuple(line if len(line) <= _LONGEST else f"{line[:_LONGEST]}…" for line in lines)
 

@@ -3,6 +3,8 @@ machine loses power."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from functools import partial
 from typing import NamedTuple
 
 from orrery.kernel import SECOND, Host
@@ -35,6 +37,13 @@ class PacketVerdict(NamedTuple):
     port: int = 0
     masquerades: bool = False
     proxied: int = 0
+
+
+class PossibleVerdicts(NamedTuple):
+    """``jumps``: the endpoints of which one is chosen; None if there is none. ``verdict_for`` decides about each."""
+
+    jumps: tuple[Jump | None, ...]
+    verdict_for: Callable[[Jump | None], PacketVerdict]
 
 
 class Netfilter:
@@ -142,16 +151,16 @@ class Netfilter:
         )
         return None if verdict.action == "ACCEPT" else verdict
 
-    def possible_verdicts(self, table: RuleTable, client_ip: str, to: Destination) -> tuple[PacketVerdict, ...]:
+    def possible_verdicts(self, table: RuleTable, client_ip: str, to: Destination) -> PossibleVerdicts | None:
         """Everything that ``route`` might decide about a new connection from this machine or one of its Pods, if it
-        had these rules. Empty: no Service has the destination. It changes and draws nothing."""
+        had these rules. None: no Service has the destination. It changes and draws nothing."""
         if (found := table.match(*to)) is None:
-            return ()
+            return None
         service, kind = found
         jumps = self._endpoints(service, kind, from_outside=False)
         kept = self._remembered(service, jumps, client_ip)
         chosen: tuple[Jump | None, ...] = (kept,) if kept or not jumps else jumps
-        return tuple(self._verdict(service, kind, client_ip, to.ip, jump) for jump in chosen)
+        return PossibleVerdicts(chosen, partial(self._verdict, service, kind, client_ip, to.ip))
 
     def _verdict(self, service: ServiceRules, kind: str, client_ip: str, ip: str, jump: Jump | None) -> PacketVerdict:
         if kind == BALANCER_IP and not service.allows(client_ip) and self._has_firewall(service, client_ip):

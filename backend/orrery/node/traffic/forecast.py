@@ -12,7 +12,7 @@ from typing import Literal, NamedTuple
 from orrery.kernel import Host
 from orrery.node.containerd.running import Running
 from orrery.node.policies.rules import Direction, NewConnection, PolicyDecision
-from orrery.node.proxy.rules import Destination, RuleTable
+from orrery.node.proxy.rules import Destination, Jump, RuleTable
 from orrery.node.traffic.connection import PROXY, without_proxy
 from orrery.node.traffic.fetch import listens
 from orrery.node.traffic.network import NodeNetwork, PodNetwork, is_filtered
@@ -103,6 +103,10 @@ class Daemons:
         """At least those for this address."""
         return node.netfilter_for(ip).table
 
+    def may_filter(self) -> bool:
+        """Whether the network plugin of any node is asked about new connections."""
+        return any(node.plugin is not None and node.plugin.decides for node in self._network.nodes.values())
+
     def hung_plugin(self, host: Host) -> str:
         """The name of the process in whose queue new connections wait; "" if they do not."""
         plugin = self._network.deciding_plugin(host)
@@ -117,20 +121,49 @@ class Forecast:
     def __init__(self, network: PodNetwork, daemons: Daemons) -> None:
         self.network = network
         self._daemons = daemons
+        self._open_ways: dict[tuple[object, ...], Way | None] = {}  # by endpoints and protocol
+        self._ways_event = 0  # they hold until the next event of the trace
 
     def through_service(self, client: ForecastClient, to: Destination) -> Way:
         """For a connection to a Service's address."""
         node = self.network.nodes[client.node]
         source, netfilter = self.network.source_for(node.host, client.ip, to.ip), node.netfilter_for(to.ip)
-        verdicts = netfilter.possible_verdicts(self._daemons.rules(node, to.ip), source, to) if source else ()
-        if not verdicts or verdicts[0].action != "DNAT":
-            return Way((), (Obstacle("no-endpoint" if verdicts else "no-rule", client.node),))
-        if verdicts[0].proxied and without_proxy(node.host):
+        possible = netfilter.possible_verdicts(self._daemons.rules(node, to.ip), source, to) if source else None
+        if possible is None or (first := possible.verdict_for(possible.jumps[0])).action != "DNAT":
+            return Way((), (Obstacle("no-endpoint" if possible else "no-rule", client.node),))
+        if first.proxied and without_proxy(node.host):
             return Way((), (Obstacle("process", client.node, names=(PROXY,)),))
-        return joined([
-            self.directly(client, Destination(each.ip, each.port, to.protocol), netfilter.ip * each.masquerades)
-            for each in verdicts
-        ])
+
+        def way_to(jump: Jump | None) -> Way:
+            verdict = possible.verdict_for(jump)
+            sent_as = netfilter.ip if verdict.masquerades else ""
+            return self.directly(client, Destination(verdict.ip, verdict.port, to.protocol), sent_as)
+
+        open_way = self._open_way(node.host, possible.jumps, to.protocol)
+        if open_way is None:
+            return joined([way_to(jump) for jump in possible.jumps])
+        if not (troubled := node.host.kernel.network.faulty_peers(client.node)):
+            return open_way
+        pairs = zip(possible.jumps, open_way.targets, strict=True)
+        return joined([way_to(jump) if target.node in troubled else Way((target,)) for jump, target in pairs])
+
+    def _open_way(self, here: Host, jumps: tuple[Jump | None, ...], protocol: str) -> Way | None:
+        """Returns the way to these endpoints that all clients with healthy links share, so that a large Service is not
+        followed once for each node. None: policies or missing routes make it depend on the client."""
+        if self._ways_event != here.kernel.trace.count:
+            self._ways_event, self._open_ways = here.kernel.trace.count, {}
+        if (jumps, protocol) not in self._open_ways:
+            is_shared = not self._daemons.may_filter() and self.network.has_all_routes
+            self._open_ways[jumps, protocol] = self._to_all(here, jumps, protocol) if is_shared else None
+        return self._open_ways[jumps, protocol]
+
+    def _to_all(self, here: Host, jumps: tuple[Jump | None, ...], protocol: str) -> Way | None:
+        targets = []
+        for endpoint in (jump.endpoint for jump in jumps if jump is not None):
+            if (there := self.network.host_of(endpoint.ip, here)) is None:
+                return None
+            targets.append(Target(endpoint.ip, endpoint.port, protocol, there.name))
+        return Way((*targets,))
 
     def directly(self, client: ForecastClient, to: Destination, sent_as: str = "") -> Way:
         """For a connection to a Pod's address. ``sent_as``: the source address that other nodes see instead."""

@@ -22,6 +22,7 @@ from orrery.userland.shell.context import Tool
 
 DROPS_KEPT = 50
 FAILURES_KEPT = 1_000
+OWNERS_KEPT = 50_000
 ETHERNET_MTU = 1500
 _VXLAN_BYTES = 50  # of the headers around a packet in the overlay
 
@@ -97,6 +98,7 @@ class PodNetwork:
         self.silent_failures: deque[SilentFailure] = deque(maxlen=FAILURES_KEPT)  # until an observer takes them
         self.call_depths: dict[str, int] = {}  # see `run_calls`
         self._added: dict[tuple[str, int], dict[IPv4Network, str]] = {}  # by host and boot
+        self._owners: dict[str, Host | None] = {}  # of the addresses that were asked for
 
     def added_routes(self, host: Host) -> dict[IPv4Network, str]:
         """The gateways that people have given a machine with ``ip route add``, until it restarts."""
@@ -113,11 +115,25 @@ class PodNetwork:
         """The largest packet of a Pod."""
         return ETHERNET_MTU - _VXLAN_BYTES * self.overlay
 
+    @property
+    def has_all_routes(self) -> bool:
+        """Whether every node has a route to the Pods of every other node."""
+        if self.routes is None or self.overlay:
+            return True
+        blocks = (block for node in self.nodes.values() for block in (node.pods, node.pods6) if block is not None)
+        return all(str(block) in self.routes for block in blocks)
+
     def add(self, machine: Machine, pod_cidr: str) -> NodeNetwork:
         node = self.nodes[machine.host.name] = NodeNetwork(machine, pod_cidr)
         machine.pod_network = self
         self.routers[machine.host.name] = None
+        self._owners = {}
         return node
+
+    def remove(self, name: str) -> None:
+        """Frees the addresses of a node, if there is one of this name."""
+        self.nodes.pop(name, None)
+        self._owners = {}
 
     def host_of(self, ip: str, sender: Host) -> Host | None:
         """The machine to which a packet is routed; None if there is no route."""
@@ -133,6 +149,13 @@ class PodNetwork:
 
     def owner_of(self, ip: str) -> Host | None:
         """The machine with a Pod's address; None if no node has that part of the network."""
+        if ip not in self._owners:
+            if len(self._owners) >= OWNERS_KEPT:
+                self._owners = {}
+            self._owners[ip] = self._find_owner(ip)
+        return self._owners[ip]
+
+    def _find_owner(self, ip: str) -> Host | None:
         try:
             address = ip_address(ip)
         except ValueError:

@@ -63,6 +63,7 @@ SLICE_NS = SECOND // 20  # virtual time between two checks of the computing time
 FOREVER_NS = 1 << 62
 REPLAY_FRAME_S = 0.25  # real time of a frame when an earlier run is repeated
 LINGERING_RATE = 1e-6
+MOST_OWED_NS = 2 * SECOND  # virtual time that a busy moment has cost, and that later frames make up for
 
 VIEWS_OF_MESSAGES = ("raft", "sequence")  # a scene that shows one of these is about every message
 TAKES_FOCUS_AT_ONCE = ("request", "fault")
@@ -108,6 +109,7 @@ class PaceController:
         self._facts = projections.causal.log
         self._behind_s = 0.0  # seconds of slow motion that virtual time has not made up for
         self._catch_up = CATCH_UP
+        self.owed_ns = 0
         self._goal: StepKind | None = None
         self._goal_from_ns = 0
         self._goal_limit_ns = 0
@@ -121,11 +123,12 @@ class PaceController:
         kernel.trace.subscribe(self._on_event)
         self._facts.listeners.append(self._on_fact)
 
-    def view(self, waiting_requests: int = 0) -> Pace:
+    def view(self, waiting_requests: int, frame_ms: float, most_rate: float | None) -> Pace:
         """The pace as the page shows it."""
         return Pace(
             mode=self.mode, paused=not self.running, factor=self.factor, rate=0.0 if self.paused else self.rate,
-            focus=self.focus, waiting_requests=waiting_requests, every_message=self.every_message,
+            focus=self.focus, waiting_requests=waiting_requests, every_message=self.every_message, frame_ms=frame_ms,
+            most_rate=most_rate,
         )
 
     @property
@@ -235,7 +238,10 @@ class PaceController:
         time that it covers."""
         kernel = self._kernel
         begin_ns = kernel.now_ns
-        end_ns = begin_ns + max(1, round(wall_s * self.rate * SECOND)) if self.mode != "fastest" else FOREVER_NS
+        due_ns = max(1, round(wall_s * self.rate * SECOND))
+        is_steady = self.mode != "fastest" and self.rate == self.factor <= 1
+        owed_ns = self.owed_ns if is_steady else 0
+        end_ns = begin_ns + due_ns + min(owed_ns, due_ns // 2) if self.mode != "fastest" else FOREVER_NS
         end_ns = min(end_ns, self._last_ns, self._hold_ns())
         self._reached = False
         while kernel.now_ns < end_ns and not self._reached:
@@ -244,6 +250,8 @@ class PaceController:
             if self._clock() >= deadline or self._at_last_step():
                 break
         passed_ns = kernel.now_ns - begin_ns
+        is_late = is_steady and kernel.now_ns < end_ns and not self._reached and not self._at_last_step()
+        self.owed_ns = min(MOST_OWED_NS, owed_ns + due_ns - passed_ns) if is_late else max(0, owed_ns - due_ns // 2)
         if self.mode == "fastest":
             self.rate = passed_ns / SECOND / wall_s
             return wall_s

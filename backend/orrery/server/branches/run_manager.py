@@ -396,7 +396,7 @@ class RunManager:
         is_for_clients = branch.id in (MAIN, self._clients) and self.processes.has_real_clients
         return RunSettings(
             branch.id, branch.name, plays_unwatched=is_for_clients and not branch.exercise.is_attempt,
-            is_frozen=bool(branch.owner) and self.waits_for_vote(branch.id), saves_cpu=bool(branch.owner),
+            is_frozen=bool(branch.owner) and self.waits_for_vote(branch.id), saves_memory=bool(branch.owner),
             checkpoint_bytes=self._checkpoint_bytes_of(branch), ends_s=branch.exercise.ends_s,
         )
 

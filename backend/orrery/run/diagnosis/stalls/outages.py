@@ -1,7 +1,7 @@
 """What the cluster currently does not do, and why. Nothing else on the page shows that a Pod is *not* evicted.
 
-Checked each second and before each batch, from the processes, etcd's quorum and the reasons. Only the root cause is
-reported: without an API server, it does not add that nothing is scheduled.
+It is found from the processes, etcd's quorum and the reasons, after one of them has changed, and each second while
+something is wrong. Only the root cause is reported: without an API server, it does not add that nothing is scheduled.
 """
 
 from collections import deque
@@ -20,14 +20,18 @@ from orrery.run.diagnosis.causes.texts import STALLS
 from orrery.run.diagnosis.chains.inquiry import WhyInquiry
 from orrery.run.diagnosis.faults.control_plane import API_SERVER, ETCD, LEADERS, ControlPlane
 from orrery.run.diagnosis.stalls.evictions import blocked_drain, stopped_evictions
+from orrery.run.facts.etcd.members import CHANGES_OF_MEMBERS
 from orrery.run.facts.etcd.quorum import Quorum
+from orrery.run.facts.handlers import Handlers
 from orrery.run.facts.machines.hosts import Machines
 from orrery.run.facts.objects.reports import Reports
+from orrery.run.facts.staleness import Staleness
 from orrery.run.record_store import RecordStore
 
 LEADERLESS_NS = 5 * SECOND  # long enough for an election to succeed
 KINDS: tuple[OutageKind, ...] = ("api", "entry", "quorum", "scheduler", "controllers", "eviction")
 STALLS_KEPT = 500
+_WITHOUT_API = ("api", "quorum", "entry")
 _WITHOUT_CONTROLLERS = ("api", "quorum", "controllers")
 _REPLACED = ("deleted", "evicted", "preempted", "starting", "not-scheduled", "not-created", "workers-off")
 _NO_API = localized(
@@ -61,13 +65,19 @@ class Outages:
         self._machines = machines
         self._quorum = quorum
         self._control_plane = control_plane
-        self._examined: tuple[int, int] | None = None
-        self._evictions: OutageRecord | None = None
+        self._staleness = Staleness()
+        self._examined = (0, 0)  # the second and the count of reasons at the last look
+        self._of_components: list[OutageRecord] = []
+        self._is_troubled = False
         self._found: dict[OutageKind, OutageRecord] = {}
         self._stalls: deque[tuple[int, str]] = deque(maxlen=STALLS_KEPT)  # since when, and why nothing heals
         self._leaderless_since_ns: int | None = None
         self.on_change: Callable[[int], object] = lambda t_ns: None
+        machines.on_leader_changed = self._staleness.note_at
         store.polls.append(self.update)
+
+    def handlers(self) -> Handlers:
+        return dict.fromkeys(CHANGES_OF_MEMBERS, self._staleness.note)
 
     def stall_at(self, at_ns: int) -> str:
         """Why no controller could act at an instant; "" if they could."""
@@ -94,14 +104,23 @@ class Outages:
 
     def update(self) -> None:
         now_ns, before = self._kernel.now_ns, self._found
-        self._found = {each.kind: each for each in self._find()}
-        self._machines.set_blocked(now_ns, dict(self._blocked()))
+        examined, self._examined = self._examined, (now_ns // SECOND, self._reports.changes)
+        if self._staleness.take(now_ns) or (self._is_troubled and examined[0] != self._examined[0]):
+            self._examine_components(now_ns)
+        elif examined == self._examined:
+            return
+        self._found = {each.kind: each for each in (*self._of_components, *self._evictions())}
         if before == self._found:
             return
         self._stalls.append((now_ns, next((STALLS[kind] for kind in self._found if kind in _WITHOUT_CONTROLLERS), "")))
         self.on_change(now_ns)
         for kind in KINDS:
             self._store.touch(now_ns, f"outage/{kind}", partial(self._record, kind))
+
+    def _examine_components(self, now_ns: int) -> None:
+        self._of_components, blocked, quorum = [*self._find()], dict(self._blocked()), self._quorum.now()
+        self._is_troubled = bool(self._of_components or blocked) or (quorum is not None and quorum.state != "held")
+        self._machines.set_blocked(now_ns, blocked)
 
     def _record(self, kind: OutageKind) -> OutageRecord | None:
         return self._found.get(kind)
@@ -173,8 +192,6 @@ class Outages:
                 ),
                 reason,
             )
-        if not closed:
-            yield from self._eviction()
 
     def _no_writes(self, quorum: QuorumRecord | None) -> str | None:
         """Why etcd accepts no writes; None if it does."""
@@ -234,15 +251,11 @@ class Outages:
             )
         return None
 
-    def _eviction(self) -> Iterator[OutageRecord]:
-        """Examined once a second and after each new reason: this runs dozens of times a second."""
-        state = self._kernel.now_ns // SECOND, self._reports.changes
-        if state != self._examined:
+    def _evictions(self) -> Iterator[OutageRecord]:
+        if not any(each.kind in _WITHOUT_API for each in self._of_components):
             inquiry = self._inquire()
-            self._examined = state
-            self._evictions = stopped_evictions(inquiry, self._reports) or blocked_drain(inquiry, self._reports)
-        if self._evictions is not None:
-            yield self._evictions
+            if found := stopped_evictions(inquiry, self._reports) or blocked_drain(inquiry, self._reports):
+                yield found
 
 
 def _works(process: Process) -> bool:

@@ -24,6 +24,7 @@ from orrery.run.facts.machines.hosts import Machines
 from orrery.run.record_store import RecordStore
 
 LOG_SHOWN = 24
+_PEER_FIELDS = ("member", "match", "next", "state")
 
 
 @dataclass(slots=True)
@@ -40,7 +41,7 @@ class _RaftState:
     ballots: dict[str, VoteState] = field(default_factory=dict)
     counting: ElectionCount | None = None
     cast: CastVote | None = None
-    peers: tuple[Peer, ...] = ()
+    peers: list[tuple[str, int, int, str]] = field(default_factory=list)
 
 
 class Consensus:
@@ -140,7 +141,7 @@ class Consensus:
         """Reads the leader's view of its followers, which changes with each answer but without an event."""
         for name, member in self._members.items():
             raft = self._etcd.raft(name)
-            peers = peers_of(raft.role) if raft is not None and isinstance(raft.role, Leader) else ()
+            peers = _peers_of(raft.role) if raft is not None and isinstance(raft.role, Leader) else []
             if peers != member.peers:
                 member.peers = peers
                 self._touch(self._kernel.now_ns, name)
@@ -155,13 +156,11 @@ class Consensus:
             vote=member.vote or None, leader=member.leader or None, commit=member.commit, applied=member.applied,
             first_index=member.first_index, last_index=member.last_index, standing=self._etcd.standing(name),
             log=tuple(LogEntry(index=index, term=term, text=text) for index, term, text in member.log),
-            ballots=dict(member.ballots), counting=member.counting, cast=member.cast, peers=member.peers,
+            ballots=dict(member.ballots), counting=member.counting, cast=member.cast,
+            peers=tuple(Peer.model_validate(dict(zip(_PEER_FIELDS, each, strict=True))) for each in member.peers),
         )
 
 
-def peers_of(leader: Leader) -> tuple[Peer, ...]:
-    """A leader's view of each follower."""
-    return tuple(
-        Peer.model_validate({"member": p.member, "match": p.match, "next": p.next, "state": p.state})
-        for p in leader.progress.values()
-    )
+def _peers_of(leader: Leader) -> list[tuple[str, int, int, str]]:
+    """Returns a leader's view of each follower."""
+    return [(each.member, each.match, each.next, each.state) for each in leader.progress.values()]

@@ -1,13 +1,30 @@
 """The members of the cluster's etcd, read directly: who belongs to it, who runs, and the state of their Raft."""
 
 from orrery.cluster import Cluster
-from orrery.etcd.events import EtcdMembershipChanged, EtcdRestored
+from orrery.etcd.events import EtcdMembershipChanged, EtcdRestored, RaftStateChanged
 from orrery.etcd.invariants import RestoredClusters
 from orrery.etcd.member import EtcdMember
-from orrery.kernel import Process
+from orrery.kernel import (
+    HostCrashed,
+    HostDeleted,
+    HostStarted,
+    LinkChanged,
+    Process,
+    ProcessExited,
+    ProcessHung,
+    ProcessResumed,
+    ProcessStarted,
+    TraceEvent,
+)
 from orrery.raft.node import Raft
 from orrery.records.consensus import MembershipState, MemberState
 from orrery.run.facts.handlers import Handlers
+
+# The events after which other members may belong to the cluster, run, lead, or reach one another.
+CHANGES_OF_MEMBERS: tuple[type[TraceEvent], ...] = (
+    ProcessStarted, ProcessExited, ProcessHung, ProcessResumed, HostCrashed, HostStarted, HostDeleted, LinkChanged,
+    RaftStateChanged, EtcdMembershipChanged, EtcdRestored,
+)
 
 
 class EtcdClusterView:

@@ -2,11 +2,13 @@
 
 from collections.abc import Callable, Mapping
 
-from orrery.kernel import MILLISECOND, localized
+from orrery.kernel import MILLISECOND, DiskChanged, InputTaken, localized
 from orrery.raft.timing import Instability, RaftTiming, disagreement, instabilities
 from orrery.records.consensus import MemberTiming, TimingProblem, TimingRecord
 from orrery.records.texts import words
-from orrery.run.facts.etcd.members import EtcdClusterView
+from orrery.run.facts.etcd.members import CHANGES_OF_MEMBERS, EtcdClusterView
+from orrery.run.facts.handlers import Handlers
+from orrery.run.facts.staleness import Staleness
 from orrery.run.record_store import RecordStore
 
 WARNINGS: Mapping[str, Callable[[dict[str, str]], str]] = {
@@ -73,9 +75,15 @@ class TimingAdvice:
         self._etcd = etcd
         self._timings: dict[str, RaftTiming] = {}
         self._recorded: tuple[object, ...] = ()
+        self._staleness = Staleness()
         store.polls.append(self._update_timings)
 
+    def handlers(self) -> Handlers:
+        return dict.fromkeys((*CHANGES_OF_MEMBERS, DiskChanged, InputTaken), self._staleness.note)
+
     def _update_timings(self) -> None:
+        if not self._staleness.take(self._etcd.kernel.now_ns):
+            return
         for member in self._etcd.members:
             raft = self._etcd.raft(member)
             if raft is not None:

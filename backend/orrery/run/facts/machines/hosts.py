@@ -40,6 +40,7 @@ class Machines:
         self._blocked: dict[str, str] = {}
         self._gone: set[str] = set()
         self.on_host_changed: Callable[[int, str], object] = lambda t_ns, name: None
+        self.on_leader_changed: Callable[[int], object] = lambda t_ns: None
         self.leads: dict[str, bool] = {}  # by component: whether it leads, for those that have a leader
 
     def handlers(self) -> Handlers:
@@ -85,6 +86,7 @@ class Machines:
     def set_leader(self, t_ns: int, component: str, leads: bool) -> None:
         if self.leads.get(component) != leads:
             self.leads[component] = leads
+            self.on_leader_changed(t_ns)
             self.touch_component(t_ns, component)
 
     def set_blocked(self, t_ns: int, blocked: dict[str, str]) -> None:

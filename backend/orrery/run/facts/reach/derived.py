@@ -55,6 +55,9 @@ class DerivedDaemons(Daemons):
         built = self._built.setdefault(ip, {})
         return build_rules([service.document], self._slices_of(key), name, zone, family_of(ip), built)
 
+    def may_filter(self) -> bool:
+        return bool(self._policies)
+
     def hung_plugin(self, host: Host) -> str:
         return ""
 

@@ -46,6 +46,8 @@ class Workloads:
         self._ready_since_ns: dict[str, int] = {}
         self._by_node: dict[str, dict[str, Stored]] = {}
         self._by_uid: dict[str, Stored] = {}
+        # The hosts whose runtime may be down, with what ran there at the last look.
+        self._unwatched: dict[str, list[object]] = {name: [] for name in self._kernel.hosts}
         objects.watch(self._changed)
         store.polls.append(self._check_nodes_without_runtime)
 
@@ -125,11 +127,15 @@ class Workloads:
         self._touch_node(t_ns, name)
 
     def _host_changed(self, event: HostCrashed | HostStarted) -> None:
-        self._touch_pods_of(event.time_ns, event.source)
+        self._machine_changed(event.time_ns, event.source)
 
     def _process_changed(self, event: TraceEvent) -> None:
         if ":" not in event.source:  # otherwise it is a command in a container
-            self._touch_pods_of(event.time_ns, event.source.partition("/")[0])
+            self._machine_changed(event.time_ns, event.source.partition("/")[0])
+
+    def _machine_changed(self, t_ns: int, name: str) -> None:
+        self._unwatched[name] = []
+        self._touch_pods_of(t_ns, name)
 
     def _container_changed(self, event: ContainerChanged) -> None:
         uid = event.uid
@@ -138,10 +144,14 @@ class Workloads:
 
     def _check_nodes_without_runtime(self) -> None:
         """Checks the Pods of nodes whose runtime is down: there, a container ends without an event."""
-        for node in self._by_node:
+        for node, before in [*self._unwatched.items()]:
             host = self._kernel.hosts.get(node)
-            runtime = runtime_of(host) if host is not None else None
-            if runtime is not None and runtime.state != "running":
+            if host is None or not host.up or (runtime := runtime_of(host)) is None or runtime.state == "running":
+                del self._unwatched[node]
+                continue
+            pods = self._by_node.get(node, {}).values()
+            self._unwatched[node] = [self._hosted.look(node, pod.name, uid_on_node(pod.document)) for pod in pods]
+            if self._unwatched[node] != before:
                 self._touch_pods_of(self._kernel.now_ns, node)
 
     def _touch_pods_of(self, t_ns: int, node: str) -> None:
