@@ -4,6 +4,7 @@ Each release runs in a process of its own. They take turns with short pieces of 
 slows both alike. The result is the median ratio of these pairs; above 1, today's code is faster.
 
 The first release has no `orrery check`, so `--check` compares that command with an early version of it instead.
+`--server` compares whole servers with the latest release.
 """
 
 import argparse
@@ -16,10 +17,12 @@ from pathlib import Path
 from statistics import median
 
 from check_cpu import compare_checks
+from server_cost import PARTS, USUAL, compare_servers
 
 ROOT = Path(__file__).resolve().parents[2]
 RELEASE = "ee7eefa"
 EARLY_CHECK = "30ceabfc"
+LATEST = "a8eaa7a9"
 WORKLOADS = Path(__file__).with_name("release_workloads.py")
 PAIRS = {
     "kernel": 20, "cluster": 100, "store": 20, "etcd": 10, "raft": 10, "api": 3, "decisions": 5, "scheduling": 3,
@@ -83,7 +86,15 @@ def main() -> None:
     parser.add_argument("workloads", nargs="*", metavar="WORKLOAD", help=f"any of {', '.join(PAIRS)}; default: all")
     parser.add_argument("--check", type=float, nargs="?", const=1.0, metavar="SCALE",
                         help="compare only the CPU time of `orrery check`; SCALE multiplies the size of the dump")
+    parser.add_argument("--server", nargs="*", choices=PARTS,
+                        help=f"compare only servers with an open page; default: {' '.join(USUAL)}")
     options = parser.parse_args()
+    if options.server is not None:
+        before = source_at(LATEST)
+        if not (before.parent / "static").exists():  # its page is not measured, but has to exist
+            (before.parent / "static").symlink_to(ROOT / "static")
+        compare_servers(ROOT / "backend", before, options.server or USUAL)
+        return
     if options.check is not None:
         compare_checks(ROOT / "backend", source_at(EARLY_CHECK), options.check)
         return

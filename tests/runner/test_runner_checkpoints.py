@@ -6,7 +6,7 @@ import pytest
 
 from orrery.kernel import SECOND
 from orrery.runner import checkpoints
-from orrery.runner.checkpoints import EVERY_S, FAR_S, MAX_KEPT, NEAR_NS, SIZE, Checkpoints, ProcessSize
+from orrery.runner.checkpoints import EVERY_S, MAX_KEPT, NEAR_NS, NEAR_S, SIZE, Checkpoints, ProcessSize
 
 
 @pytest.fixture
@@ -24,6 +24,7 @@ def play(kept: Checkpoints, monkeypatch: pytest.MonkeyPatch, minutes: int, speed
     for step in range(round(minutes * 60 / speed / step_s)):
         now_ns = round(step * step_s * speed * SECOND)
         monkeypatch.setattr(checkpoints, "process_time", lambda computed_s=step * step_s: computed_s)
+        kept.count(now_ns)
         kept.limit(most, now_ns)
         if step == 0 or kept.is_due(now_ns):
             kept.take(now_ns)
@@ -36,20 +37,19 @@ def longest_replay_s(kept: Checkpoints, now_ns: int, speed: float) -> float:
     return max(after - before for before, after in pairwise(times) if after > now_ns - NEAR_NS) / SECOND / speed
 
 
-def test_an_idle_run_needs_few_checkpoints_beyond_ten_minutes(
+def test_an_idle_run_needs_few_checkpoints(
     kept: Checkpoints, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     now_ns = play(kept, monkeypatch, minutes=60, speed=100.0)
-    near = [each for each in kept._kept if each.time_ns >= now_ns - NEAR_NS]
     gaps = [after.computed_s - before.computed_s for before, after in pairwise(kept._kept)]
-    assert len(near) >= 9 and max(gaps[-9:]) == pytest.approx(EVERY_S, rel=0.1)
-    assert len(kept._kept) < 20 and max(gaps) <= FAR_S, "each branch further back begins within seconds"
+    assert gaps[-1] == pytest.approx(EVERY_S, rel=0.1) and longest_replay_s(kept, now_ns, 100.0) <= NEAR_S
+    assert len(kept._kept) <= 12
 
 
 def test_a_busy_run_keeps_most_checkpoints_near_the_present(
     kept: Checkpoints, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    now_ns = play(kept, monkeypatch, minutes=120, speed=20.0)
+    now_ns = play(kept, monkeypatch, minutes=30, speed=4.0)
     assert len(kept._kept) == MAX_KEPT
     assert sum(each.time_ns > now_ns - NEAR_NS for each in kept._kept) > MAX_KEPT / 2
 
@@ -58,14 +58,22 @@ def test_a_busy_run_keeps_most_checkpoints_near_the_present(
 def test_few_checkpoints_cover_the_last_ten_minutes_evenly(
     kept: Checkpoints, monkeypatch: pytest.MonkeyPatch, minutes: int
 ) -> None:
-    now_ns = play(kept, monkeypatch, minutes, speed=60.0, most=10 * SIZE)
-    assert len(kept._kept) == 10 and longest_replay_s(kept, now_ns, 60.0) < 1.5
+    now_ns = play(kept, monkeypatch, minutes, speed=15.0, most=10 * SIZE)
+    assert len(kept._kept) == 10 and longest_replay_s(kept, now_ns, 15.0) < 6
 
 
 def test_a_replay_takes_few_checkpoints(kept: Checkpoints, monkeypatch: pytest.MonkeyPatch) -> None:
     kept.limit(1 << 40, 100 * SECOND)
     monkeypatch.setattr(checkpoints, "process_time", lambda: 2 * EVERY_S)
+    kept.count(SECOND)
     assert kept.is_due(100 * SECOND) and not kept.is_due(99 * SECOND)
+
+
+@pytest.mark.parametrize(("now_ns", "is_calm", "is_due"), [(1, False, True), (1, True, False), (0, False, False)])
+def test_waking_up_in_a_calm_or_paused_run_counts_for_less(kept, monkeypatch, now_ns, is_calm, is_due):
+    monkeypatch.setattr(checkpoints, "process_time", lambda: 2 * EVERY_S)
+    kept.count(now_ns, is_calm=is_calm)
+    assert kept.is_due(now_ns) is is_due
 
 
 def test_checkpoints_are_ended_when_their_memory_is_lowered_or_they_grow(

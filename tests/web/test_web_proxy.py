@@ -10,7 +10,7 @@ from fake_runs import FakeRuns, application, browse
 from starlette.testclient import TestClient
 from starlette.websockets import WebSocketDisconnect
 
-from orrery.cli.start_message import tell_addresses, tell_presenter
+from orrery.cli.start_message import own_page, tell_addresses, tell_presenter
 from orrery.runner.refusals import HttpReply
 from orrery.server.web.access.people import People
 from orrery.server.web.access.public_url import PublicUrl
@@ -124,7 +124,8 @@ def test_clients_get_the_address_that_they_have_used() -> None:
 
 def test_the_public_address_is_printed(capsys: pytest.CaptureFixture[str]) -> None:
     options = ServerOptions(is_class=True, public_url=PublicUrl.parse(URL))
-    assert tell_addresses(options, 0) == URL and URL in capsys.readouterr().err
+    tell_addresses(options, 0)
+    assert own_page(options.host, options.port, options.public_url) == URL and URL in capsys.readouterr().err
     assert tell_presenter(options, "s3cret") == f"{URL}#present=s3cret"
 
 

@@ -18,7 +18,7 @@ class ServerProcesses:
         """The processes of runs, their checkpoints, and the one that they are forked from."""
         return [
             process for process in psutil.process_iter(["cmdline"])
-            if "orrery.runner.process" in (line := process.info["cmdline"] or []) and line[-1] == str(self._server.pid)
+            if "orrery.runner.start" in (line := process.info["cmdline"] or []) and line[-1] == str(self._server.pid)
         ]
 
     def memory_mb(self) -> float:

@@ -8,17 +8,25 @@ import click
 from orrery.system import features
 
 if TYPE_CHECKING:
+    from orrery.server.web.access.public_url import PublicUrl
     from orrery.server.web.server import ServerOptions
 
 
-def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
-    """Prints where the server can be reached, and by whom. Returns the address for this machine's browser."""
+def own_page(host: str, port: int, public_url: "PublicUrl | None") -> str:
+    """Returns the address for this machine's browser."""
+    from orrery.server.web.access.hosts import HostNames
+
+    return str(public_url or f"http://{HostNames(host).for_clients('localhost')}:{port}")
+
+
+def tell_addresses(options: "ServerOptions", etcd_members: int) -> None:
+    """Prints where the server can be reached, and by whom."""
     from orrery.server.web.access.hosts import HostNames
     from orrery.server.web.access.invitation import invitation
 
     hosts = HostNames(options.host, options.allowed_hosts)
     here = hosts.for_clients("localhost")
-    page = f"http://{here}:{options.port}"
+    page = own_page(options.host, options.port, None)
     click.echo(f"Orrery is at {page}, its Kubernetes API at https://{here}:{options.kube_port}.")
     rights = "watch and work in their own branches" if options.is_class else "change anything"
     if options.public_url is not None:
@@ -45,7 +53,6 @@ def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
         at = HostNames(options.etcd_host).for_clients("localhost")
         where = ",".join(f"{at}:{port}" for port in options.etcd_ports[:etcd_members])
         click.echo(f"For etcdctl: 'etcdctl --endpoints {where} get / --prefix --keys-only'.", err=True)
-    return page
 
 
 def tell_presenter(options: "ServerOptions", secret: str) -> str:

@@ -4,6 +4,7 @@ from orrery.kernel.trace import Cause, Plain, RepeatedBodies, TraceEvent, add_na
 
 _names: dict[str, bytes] = {}  # as JSON
 _bodies = RepeatedBodies()
+_REPEATED = ("datagram", "item")
 
 
 @event("MessageSent")
@@ -45,7 +46,7 @@ class MessageSent(TraceEvent):
         ) % (
             self.id, self.time_ns, self.flow, self.parent, source, self.message, target, protocol, kind, part,
             self.call, b"true" if self.quiet else b"false", self.arrives_ns,
-            _bodies.json_of(self.body, plain) if self.part == "datagram" else json_of(self.body, plain),
+            _bodies.json_of(self.body, plain) if self.part in _REPEATED else json_of(self.body, plain),
         )
 
 

@@ -165,6 +165,11 @@ class Kernel:
 
     # -- running
 
+    @property
+    def was_stopped(self) -> bool:
+        """Whether the last call of `run_until` has ended because of `stop`."""
+        return self._stopping
+
     def run_until(self, time_ns: int, *, max_steps: int | None = None) -> None:
         """Run everything due up to and including a time, and set the clock to it.
 

@@ -7,7 +7,7 @@ sends nothing. Sizes and bandwidth are not simulated here; image pulls, which tr
 duration.
 """
 
-from collections.abc import Collection, Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -177,7 +177,7 @@ def add_names(known: dict[str, bytes], *names: str) -> None:
 
 
 class RepeatedBodies:
-    """Bodies as JSON. Raft sends the same heartbeat object until something in it changes: it is encoded once."""
+    """Bodies as JSON, each encoded once. Raft repeats its heartbeat, and a watch event goes to many watchers."""
 
     def __init__(self) -> None:
         self._known: dict[int, tuple[object, bytes]] = {}  # by the body's identity

@@ -4,10 +4,9 @@ A checkpoint is a forked process that waits. To begin a branch, it forks again: 
 plays on, and the checkpoint keeps waiting. All of them share memory that has not changed since.
 
 Repeating a run takes about as long as computing it took, so the computing time since the last checkpoint decides when
-the next one is due. Checkpoints are spread evenly over the last ten minutes, as many as their memory allows. Further
-back, gaps may be much longer. When there are too many checkpoints, or they need more memory than allowed, the one is
-ended that leaves the shortest gap. A run whose memory is too little for one has none. Somebody waits for a replay, and
-each checkpoint slows it down, so it takes few.
+the next one is due. Gaps may grow with their age, but in the last ten minutes only to NEAR_S. If memory does not allow
+that, checkpoints are spread evenly over those minutes: the one is ended that leaves the shortest gap. A run whose
+memory is too little for one has none. Somebody waits for a replay, and each checkpoint slows it down, so it takes few.
 """
 
 import contextlib
@@ -22,10 +21,13 @@ from orrery.kernel.units import SECOND
 from orrery.run.trials.forks import fork, resume_in_fork
 from orrery.system.processes import kill, own_memory
 
-EVERY_S = 0.6  # computing time between two checkpoints, at least: they slow the run down by about a tenth
-NEAR_NS = 600 * SECOND  # from the present: here a branch begins within a second or two
-FAR_S = 6.0  # computing time between two checkpoints further back, if there is enough memory
-REPLAY_FACTOR = 5  # by which the gaps are longer during a replay
+EVERY_S = 1.0  # computing time between two checkpoints, at least: they slow the run down by about a tenth
+NEAR_NS = 600 * SECOND  # from the present
+NEAR_S = 3.0  # computing time between two checkpoints there, at most, if there is enough memory
+FAR_S = 6.0  # and what is always allowed further back
+AGE_SHARE = 0.5  # of the computing time since its end, that a gap may have
+CALM_SHARE = 0.4  # of a calm run's computing time that a replay needs: the rest goes into waking up for each frame
+REPLAY_FACTOR = 3  # by which the gaps are longer during a replay
 FAR_WEIGHT = 0.02  # of a gap further back, compared with one near the present, if there is not
 MAX_KEPT = 40  # each is a process with a socket
 SIZE = 64 << 20  # that a checkpoint soon takes, because the run's process changes the memory that they share
@@ -44,7 +46,7 @@ class ProcessSize(NamedTuple):
 class Checkpoint:
     def __init__(self, time_ns: int, computed_s: float, process: int, orders: socket.socket) -> None:
         self.time_ns = time_ns
-        self.computed_s = computed_s  # the computing time of the run's process until then
+        self.computed_s = computed_s  # the computing time of a replay until then
         self.process = process
         self.size = ProcessSize(SIZE, SIZE)
         self._orders = orders
@@ -77,7 +79,15 @@ class Checkpoints:
         self._every_s = EVERY_S
         self._release = release
         self._kept: list[Checkpoint] = []
-        self._computed_s = process_time()
+        self._counted_s, self._counted_ns = process_time(), 0
+        self._computed_s = self._taken_s = 0.0  # what a replay would need until now, and until the last checkpoint
+
+    def count(self, now_ns: int, *, is_calm: bool = False) -> None:
+        """Counts the computing time since the last call, as far as a replay would need it."""
+        spent_s = process_time() - self._counted_s
+        if now_ns != self._counted_ns:
+            self._computed_s += CALM_SHARE * spent_s if is_calm else spent_s
+        self._counted_s, self._counted_ns = self._counted_s + spent_s, now_ns
 
     def limit(self, most_bytes: int, present_ns: int) -> None:
         """Keeps the checkpoints within this memory. `present_ns`: the run's last instant."""
@@ -89,24 +99,25 @@ class Checkpoints:
     def is_due(self, now_ns: int) -> bool:
         is_near = now_ns >= self._present_ns - NEAR_NS
         factor = REPLAY_FACTOR if now_ns < self._present_ns else 1
-        return process_time() - self._computed_s >= factor * (self._every_s if is_near else FAR_S)
+        return self._computed_s - self._taken_s >= factor * (self._every_s if is_near else FAR_S)
 
     def take(self, now_ns: int) -> None:
         """Takes a checkpoint, if there is memory for it. Raises Resumed in a copy."""
         if self._most_bytes < SIZE:
-            self._computed_s = process_time()
+            self._taken_s = self._computed_s
             return
 
         def wait() -> None:
             ours.close()
             self._release()
-            self._computed_s, self._every_s = 0.0, EVERY_S  # computing time begins anew in each process
+            self._counted_s = self._computed_s = self._taken_s = 0.0  # computing time begins anew in each process
+            self._every_s = EVERY_S
             _serve_orders(theirs)
 
         ours, theirs = socket.socketpair()
         process = fork(wait)
         theirs.close()
-        self._computed_s = process_time()
+        self._counted_s, self._taken_s = process_time(), self._computed_s
         self._kept.append(Checkpoint(now_ns, self._computed_s, process, ours))
         self._keep_within_limit()
 
@@ -127,8 +138,8 @@ class Checkpoints:
         each = max(checkpoint.size.private for checkpoint in self._kept[-3:])
         total = sum(checkpoint.size.proportional for checkpoint in self._kept) + each - self._kept[-1].size.private
         self._spread(spare=(self._most_bytes - total) // max(each, 1))
-        if (far := next(self._not_needed(), None)) is not None:  # one at a time: there is never more than one new gap
-            total -= self._end_one(far)
+        if (needless := next(self._not_needed(), None)) is not None:  # one at a time, as each changes the gaps
+            total -= self._end_one(needless)
         while self._kept and (len(self._kept) > MAX_KEPT or total > self._most_bytes):
             total -= self._end_one(min(self._gaps(), default=(0, 0))[1])
 
@@ -149,9 +160,11 @@ class Checkpoints:
         return checkpoint.size.private
 
     def _not_needed(self) -> Iterator[int]:
-        """The checkpoints far from the present without which the gap would still be short enough."""
+        """The checkpoints without which the gap would still be short enough."""
         for index, (before, after) in enumerate(zip(self._kept, self._kept[2:], strict=False), 1):
-            if after.time_ns < self._present_ns - NEAR_NS and after.computed_s - before.computed_s <= FAR_S:
+            by_age_s = AGE_SHARE * (self._computed_s - after.computed_s)
+            is_near = after.time_ns >= self._present_ns - NEAR_NS
+            if after.computed_s - before.computed_s <= (min(by_age_s, NEAR_S) if is_near else max(by_age_s, FAR_S)):
                 yield index
 
     def _gaps(self) -> Iterator[tuple[float, int]]:

@@ -32,6 +32,10 @@ class FrameTimes:
         self._calm_s = 0.0
         self._judged = FrameWork()
 
+    @property
+    def is_calm(self) -> bool:
+        return self.frame_s > FRAME_S
+
     def wake(self) -> None:
         """Notes that something happens."""
         self._calm_s, self.frame_s = 0.0, FRAME_S

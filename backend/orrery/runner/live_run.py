@@ -114,6 +114,7 @@ class LiveRun(Simulation):
         self.exercise = ExerciseRun(self, self._begin_attempt)
         self.frames = FrameTimes()
         self.pace = PaceController(self.kernel, self.store, self.projections, self.clock.look_s)
+        self.pace.now_s = self.clock.now_s
         self.pace.is_acting = lambda: self.trials.is_busy
         self.timers = WallTimers(self.clock.now_s)
         self.audience = Audience(self.clock.now_s)
@@ -233,7 +234,7 @@ class LiveRun(Simulation):
         pace.watched = (player is not None and player.state == "playing") or self.audience.is_watching
         pace.pages_animate = self.audience.animates
         pace.pages_tell = player is None and self.exercise.attempt is None
-        is_calm = self.frames.frame_s > FRAME_S
+        is_calm = self.frames.is_calm
         budget_s, polled_at = CALM_BUDGET_S if is_calm else BUDGET_S, None
         self.store.group_ns = round(FRAME_S * SECOND) if is_calm else WHOLE_BATCH_NS  # as many are drawn as otherwise
         for segment in pace.advance(wall_s, budget_s) if player is None else player.advance(pace, wall_s, budget_s):

@@ -1,6 +1,6 @@
-"""A run's process: ``python -m orrery.runner.process KEY SERVER_PID``. The last argument only labels it for `ps`.
+"""A run's process, which `orrery.runner.start` starts.
 
-It connects to the server (`orrery.system.connections`), says KEY, and gets a call "open" with the folder of a run
+It connects to the server (`orrery.system.connections`), says a key, and gets a call "open" with the folder of a run
 (`run_folder`). It replays the run up to the instant that it had reached, and plays it until the connection closes.
 After the calls "boot" and "prepare" it waits with an exercise instead, and its copies are opened. After
 "boot-to-record" it waits with the default cluster, and its copies record sections. A waiting process that cannot fork
@@ -14,7 +14,6 @@ import gc
 import logging
 import os
 import signal
-import sys
 import warnings
 from collections.abc import Callable, Iterator
 from contextlib import closing
@@ -195,6 +194,8 @@ class RunProcess:
         }
         self._take_checkpoint(run, at_once=not opening.document.until_ns)  # a new run can be copied from its beginning
         if opening.call.arguments.get("demo") and not opening.document.until_ns:
+            self._server.tell("shop", None)
+            self._pipe.flush()
             begin_with_shop(run)
         result = opening.finish()
         journal.flush()
@@ -223,6 +224,7 @@ class RunProcess:
         if not self._forks:
             return
         now_ns = run.kernel.now_ns
+        self._checkpoints.count(now_ns, is_calm=run.frames.is_calm)
         self._checkpoints.limit(run.settings.checkpoint_bytes, max(now_ns, present_ns))
         if at_once or self._checkpoints.is_due(now_ns):
             return_memory()  # before it is copied
@@ -284,6 +286,7 @@ def main(address: LocalAddress, key: str) -> None:
     warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)
     collect_rarely()
     gc.freeze()
+    gc.enable()
     process = RunProcess(step_timer(MAX_STEP_S))
     while True:
         try:
@@ -302,7 +305,3 @@ def main(address: LocalAddress, key: str) -> None:
             key = resumed.args[0]
     remove_if_abandoned(address)
     os._exit(0)  # at once, because freeing a whole cluster takes seconds
-
-
-if __name__ == "__main__":
-    main(LocalAddress.from_environment(), sys.argv[1])

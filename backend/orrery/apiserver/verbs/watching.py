@@ -35,6 +35,21 @@ from orrery.machinery.wire import ApiResponse, StatusError
 INITIAL_EVENTS_END = "k8s.io/initial-events-end"
 
 
+class _SharedEvent:
+    """Gives all watchers of a change the same body, which the trace then encodes only once."""
+
+    def __init__(self) -> None:
+        self._last: dict[str, Any] = {"type": "", "object": None}
+
+    def of(self, kind: str, obj: Document) -> dict[str, Any]:
+        if self._last["object"] is not obj or self._last["type"] != kind:
+            self._last = {"type": kind, "object": obj}
+        return self._last
+
+
+_events = _SharedEvent()
+
+
 class Watcher:
     """One open watch."""
 
@@ -102,7 +117,7 @@ class Watcher:
             )
             self.ended.set()
             return
-        call.push(f"{kind} {key_of(obj)}", {"type": kind, "object": self._dressed(obj)}, protocol="watch", quiet=quiet)
+        call.push(f"{kind} {key_of(obj)}", _events.of(kind, self._dressed(obj)), protocol="watch", quiet=quiet)
 
     def bookmark(self, revision: int, annotations: dict[str, str] | None = None) -> None:
         """Reports that everything up to a revision has been sent."""

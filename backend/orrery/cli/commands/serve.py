@@ -3,13 +3,16 @@
 import asyncio
 import contextlib
 import errno
+import gc
 import os
 import socket
 import sys
 import threading
 from collections.abc import Coroutine
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
+from urllib.parse import unquote
 
 import click
 
@@ -25,7 +28,7 @@ from orrery.cli.options import (
     read_config,
     seed_option,
 )
-from orrery.cli.start_message import log_actions, tell_addresses, tell_presenter
+from orrery.cli.start_message import log_actions, own_page, tell_addresses, tell_presenter
 from orrery.cli.values import ByteSize, EtcdPorts, HostName, PageUrl, Port
 from orrery.server.branches.first_process import begin as first_process_of_runs
 from orrery.system.background_output import output_in_background
@@ -37,6 +40,7 @@ from orrery.system.sockets import check_free, new_event_loop
 if TYPE_CHECKING:
     from orrery.server.remote.machines import ClusterProcesses
     from orrery.server.web.access.public_url import PublicUrl
+    from orrery.server.web.server import ServerOptions
     from orrery.server.web.worker_files import WorkerFiles
 
 FILE_DESCRIPTORS = 16_384  # the usual 1,024 are too few for a class with its pages and clients
@@ -151,35 +155,52 @@ def command(
 
         opening = opening_of(sources, config, placement or 1, failure, skip)
         cluster_config, members = opening.cluster(), members[:1]
-    from orrery.cli.data_folder import usable_data_folder
     from orrery.server.web.access.hosts import is_loopback, loopback_for
-    from orrery.server.web.server import ServerOptions, serve
+    from orrery.server.web.entrance import Entrance
+    from orrery.server.web.starting_page import StartingPage
 
-    options = ServerOptions(
-        host, port, kube_port, etcd_ports, pace, etcd_host or loopback_for(host), allowed_hosts, is_class,
-        data=None if no_data else usable_data_folder(data), data_most_bytes=data_limit, new=new,
-        run_memory=run_memory,
-        checkpoint_memory=checkpoint_memory, first_process=first_process,
-        lessons=tuple(map(checked_lesson, lessons)), public_url=public_url,
-        worker=_worker_files() if in_browser else None, demo=demo, opening=opening,
-    )
-    page = _OpenOnce(open_page)
+    etcd_host, page = etcd_host or loopback_for(host), _OpenOnce(open_page)
 
-    def ready() -> None:
-        address = tell_addresses(options, len(members))
+    def load_options() -> "ServerOptions":
+        from orrery.cli.data_folder import usable_data_folder
+        from orrery.server.web.server import ServerOptions
+
+        return ServerOptions(
+            host, port, kube_port, etcd_ports, pace, etcd_host, allowed_hosts, is_class,
+            data=None if no_data else usable_data_folder(data), data_most_bytes=data_limit, new=new,
+            run_memory=run_memory, checkpoint_memory=checkpoint_memory, first_process=first_process,
+            lessons=tuple(map(checked_lesson, lessons)), public_url=public_url,
+            worker=_worker_files() if in_browser else None, demo=demo, opening=opening,
+        )
+
+    def ready(options: "ServerOptions") -> None:
+        tell_addresses(options, len(members))
         if failure:
             moment = f"{skip} s after {failure} begins" if skip else f"where {failure} begins"
             click.echo(f"The run is paused {moment}: press Space on the page to continue.", err=True)
+
+    async def start() -> None:
+        entrance = Entrance(StartingPage(has_shop=demo, prefix=unquote(public_url.prefix) if public_url else ""))
+        await entrance.open(host, port, kube_port, etcd_host, members)
         if not is_class:
-            page.open(address)
+            page.open(own_page(host, port, public_url))
+        options = await asyncio.to_thread(load_options)  # it imports the server, while the entrance answers
+        from orrery.server.branches.run_store import StoreError
+        from orrery.server.web.server import serve
+
+        gc.freeze()
+        click.echo("Booting the cluster ...", err=True)
+        try:
+            await serve(
+                seed, cluster_config, options, on_ready=lambda: ready(options), say=partial(click.echo, err=True),
+                on_signal=_exit_soon, on_secret=lambda secret: page.open(tell_presenter(options, secret)),
+                processes=_machines(ray) if ray else None, entrance=entrance,
+            )
+        except StoreError as error:
+            raise click.ClickException(f"{error}.") from None
 
     allow_open_files(FILE_DESCRIPTORS)
-    click.echo("Booting the cluster ...", err=True)
-    _run(serve(
-        seed, cluster_config, options, on_ready=ready, say=lambda text: click.echo(text, err=True),
-        on_signal=_exit_soon, on_secret=lambda secret: page.open(tell_presenter(options, secret)),
-        processes=_machines(ray) if ray else None,
-    ), logs_actions=is_class or public_url is not None or not is_loopback(host))
+    _run(start(), logs_actions=is_class or public_url is not None or not is_loopback(host))
 
 
 def _check_ports(host: str, port: int, kube_port: int, etcd_ports: tuple[int, ...]) -> None:
@@ -212,16 +233,12 @@ def _worker_files() -> "WorkerFiles":
 
 def _run(serving: Coroutine[object, object, None], *, logs_actions: bool) -> None:
     """Serves until a signal ends it. Raises ClickException if the server has to stop."""
-    from orrery.server.branches.run_store import StoreError
-
     try:
         with asyncio.Runner(loop_factory=new_event_loop) as runner:
             runner.run(_until_ended(serving, logs_actions))
     except OSError as error:
         place = f"{error.filename}: " if error.filename else ""
         raise click.ClickException(f"the server has stopped: {place}{error.strerror or error}.") from None
-    except StoreError as error:
-        raise click.ClickException(f"{error}.") from None
 
 
 def _machines(address: str) -> "ClusterProcesses":

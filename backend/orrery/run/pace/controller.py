@@ -33,6 +33,7 @@ from orrery.run.facts.causal.log import CausalFact
 from orrery.run.pace.patience import PATIENCE_S, Patience
 from orrery.run.pace.reading_pace import ReadingPace
 from orrery.run.pace.retries import Retries
+from orrery.run.pace.slices import run_slice
 from orrery.run.pace.step_hold import StepHold
 from orrery.run.pace.story_pace import STORY_HOP_S, StoryPace
 from orrery.run.projections import Projections
@@ -89,6 +90,7 @@ class PaceController:
         self._hold: StepHold | None = None
         self._moments_seen = self._steps_seen = 0
         self._clock = clock
+        self.now_s: Callable[[], float] = lambda: -math.inf  # the same clock, but a held one counts no look
         self.mode: Mode = "cinematic"
         self.every_message = False
         self.paused = False
@@ -245,7 +247,7 @@ class PaceController:
         end_ns = min(end_ns, self._last_ns, self._hold_ns())
         self._reached = False
         while kernel.now_ns < end_ns and not self._reached:
-            kernel.run_until(min(end_ns, kernel.now_ns + SLICE_NS), max_steps=self._last_step)
+            run_slice(kernel, min(end_ns, kernel.now_ns + SLICE_NS), self._last_step, lambda: self.now_s() >= deadline)
             self._reached |= self.after_slice()
             if self._clock() >= deadline or self._at_last_step():
                 break
@@ -263,7 +265,8 @@ class PaceController:
         kernel = self._kernel
         begin_ns = kernel.now_ns
         while not self._reached and kernel.now_ns < self._goal_limit_ns and self._clock() < deadline:
-            kernel.run_until(min(self._goal_limit_ns, kernel.now_ns + SLICE_NS))
+            end_ns = min(self._goal_limit_ns, kernel.now_ns + SLICE_NS)
+            run_slice(kernel, end_ns, None, lambda: self.now_s() >= deadline)
             self._reached |= self.after_slice()
             if self._goal == "milestone" and self._prominent() > self._goal_marks:
                 self._reached = True

@@ -44,6 +44,7 @@ class Owner(Protocol):
     processes: RunProcesses
     on_branches_ended: Callable[[], object]
     on_silence: Callable[[], object]
+    on_shop: Callable[[], object]
     run_bytes: int
 
     async def opened(self, branch: Branch) -> None: ...
@@ -190,6 +191,8 @@ class BranchStarter:
         branch.take_news(name, data)
         if name == "progress":
             self._owner.progressed()
+        elif name == "shop":
+            self._owner.on_shop()
         elif name == "problem":
             if data:
                 log.warning("Branch '%s' cannot be saved: %s. Its run continues.", branch.name, data)

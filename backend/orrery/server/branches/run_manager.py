@@ -77,6 +77,7 @@ class RunManager:
         self.processes = processes or RunProcesses()
         self.on_branches_ended: Callable[[], object] = lambda: None
         self.on_silence: Callable[[], object] = lambda: None
+        self.on_shop: Callable[[], object] = lambda: None  # a main run has booted, and starts the demo shop
         self.on_change: Callable[[], object] = lambda: None
         self.branches: dict[str, Branch] = {}
         self.announcer = Announcer(lambda: self.branches, self.views, self.settings_of)

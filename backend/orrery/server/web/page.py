@@ -14,6 +14,7 @@ from orrery.runner.contents import returns
 from orrery.server.web.access.guard import Guard
 from orrery.server.web.access.voters import Voters
 from orrery.server.web.page_files import PageFiles
+from orrery.server.web.preferences import preferences
 from orrery.server.web.worker_files import WorkerFiles
 
 ENTRY = "src/main.ts"
@@ -87,16 +88,3 @@ def bundle(static: Path) -> dict[str, Any] | None:
     still = static / "build" / "still.json"
     stills = json.loads(still.read_text(encoding="utf-8")) if still.is_file() else {}
     return {"script": entry["file"], "styles": styles, "preloads": preloads, "stills": stills}
-
-
-def preferences(request: Request, language: str, theme: str) -> tuple[str, str]:
-    """Language and theme, chosen as the page does: from its address, then the cookie, then the browser's language. An
-    empty theme means the system's, which only the browser knows."""
-    left = (request.cookies.get("__Host-orrery") or request.cookies.get("orrery", "")).split(".")
-    korean = request.headers.get("accept-language", "").startswith("ko")
-    languages = [language, *left, "ko" if korean else "en"]
-    themes = [theme, *left]
-    return (
-        next(name for name in languages if name in {"ko", "en"}),
-        next((name for name in themes if name in {"dark", "light"}), ""),
-    )

@@ -1,17 +1,16 @@
 """Serves the page and the gateways for Kubernetes and etcd clients; runs are processes of their own."""
 
 import asyncio
-import contextlib
 import logging
 import signal
 import socket
 import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
 import uvicorn
-from fastapi import FastAPI
 
 from orrery.cluster import ClusterConfig
 from orrery.run.documents import RunDocument
@@ -28,18 +27,19 @@ from orrery.server.classroom.students.browsers import BrowserAttempts
 from orrery.server.classroom.students.exercise_service import ExerciseService
 from orrery.server.classroom.students.settling import AttemptSettler
 from orrery.server.classroom.teaching import ClassroomFile
-from orrery.server.web.access.hosts import EVERY_ADDRESS, LOOPBACK_NAMES, HostNames, listening_address
+from orrery.server.web.access.hosts import EVERY_ADDRESS, LOOPBACK_NAMES, HostNames
 from orrery.server.web.access.people import People
 from orrery.server.web.access.public_url import PublicUrl
 from orrery.server.web.app import create_api
 from orrery.server.web.client_certificates import CertificateProtocol, accept_certificates
+from orrery.server.web.entrance import Entrance, PlainServer, WaitingApp, started
 from orrery.server.web.etcd.servers import EtcdServers
 from orrery.server.web.gateway import Gateway
-from orrery.server.web.idle_connections import IdleTimeoutProtocol
 from orrery.server.web.kubeconfig import kubeconfig, person_name
 from orrery.server.web.openapi import add_openapi
 from orrery.server.web.page import add_page
 from orrery.server.web.pki import Credentials, credentials, person_certificate, state_folder
+from orrery.server.web.starting_page import StartingPage
 from orrery.server.web.streams.protocol import StreamProtocol
 from orrery.server.web.unsaved import UnsavedChanges
 from orrery.server.web.worker_files import WorkerFiles
@@ -48,10 +48,8 @@ from orrery.system.processes import known_signals
 from orrery.teaching.lessons.format import Lesson
 
 CLUSTER_NAMES = ("kubernetes", "kubernetes.default", "kubernetes.default.svc")
-MAX_WEBSOCKET = 64 << 10  # bytes of one frame from a browser
 MAX_STREAM = 1 << 20  # bytes of one frame of `kubectl exec` and `port-forward`
 STREAM_PONG_S = 60.0  # kubectl does not answer while its output waits, for example for `less`
-PING_EVERY_S, PONG_WITHIN_S = 5.0, 10.0  # to notice pages that are gone
 CANCELLED_AT_EXIT = "timeout graceful shutdown exceeded"
 
 
@@ -81,14 +79,6 @@ class ServerOptions:
     opening: RunDocument | None = None  # or with the inputs of this run
 
 
-class _Server(uvicorn.Server):
-    """A uvicorn server that leaves signals to `serve`, which runs two of them."""
-
-    @contextlib.contextmanager
-    def capture_signals(self) -> Iterator[None]:
-        yield
-
-
 def _is_worth_logging(record: logging.LogRecord) -> bool:
     """Filters out uvicorn's errors about the requests that it cancels itself when the server stops."""
     error = record.exc_info[1] if record.exc_info else None
@@ -99,10 +89,16 @@ async def serve(
     seed: int, config: ClusterConfig, options: ServerOptions, *, on_ready: Callable[[], object] = lambda: None,
     say: Callable[[str], object] = lambda text: None, on_signal: Callable[[], object] = lambda: None,
     on_secret: Callable[[str], object] = lambda secret: None, processes: RunProcesses | None = None,
+    entrance: Entrance | None = None,
 ) -> None:
     """Boots the cluster and serves until SIGINT or SIGTERM. `say` gets notes for people; `on_signal` is called at once,
     even if the event loop is busy; `on_secret` gets the secret that makes a presenter, and each later one. Raises
-    OSError if it cannot listen or write its state, and StoreError if it cannot use the data folder."""
+    OSError if it cannot listen or write its state, and StoreError if it cannot use the data folder. `entrance`: if the
+    ports are open already."""
+    if entrance is None:
+        entrance = Entrance(StartingPage(has_shop=options.demo))
+        members = options.etcd_ports[: len(config.etcd_hosts)]
+        await entrance.open(options.host, options.port, options.kube_port, options.etcd_host, members)
     temporary = Path(tempfile.mkdtemp(prefix="orrery-runs-")) if options.data is None else None
     store = RunStore(temporary or options.data or Path(), options.data_most_bytes)
     manager = RunManager(seed, config, store, options.pace, f"{options.host}:{options.port}",
@@ -137,14 +133,17 @@ async def serve(
     )
     add_page(app, options.worker)
     add_openapi(app)
-    page = _page_server(app, options)
     gateway = Gateway(
         exercises.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,
         trusts_clusters=not options.is_class,
     )
-    kube = _kubernetes_server(gateway, certificate, options)
-    servers = (page, kube)
-    etcd = EtcdServers(lambda: manager.clients_branch, options.etcd_host, options.etcd_ports, say)
+    kube_app = WaitingApp()
+    kube = _kubernetes_server(kube_app, certificate)
+    servers = (entrance.server, kube)
+    serving = [entrance.serving, asyncio.ensure_future(kube.serve(entrance.kube_sockets))]
+    etcd = EtcdServers(
+        lambda: manager.clients_branch, options.etcd_host, options.etcd_ports, say, entrance.etcd_sockets
+    )
 
     def end() -> None:
         logging.getLogger("uvicorn.error").addFilter(_is_worth_logging)
@@ -161,6 +160,8 @@ async def serve(
         loop.call_soon_threadsafe(end)
 
     handlers = {name: signal.signal(name, interrupt) for name in known_signals("SIGINT", "SIGTERM", "SIGBREAK")}
+    entrance.starting.reach("booting")
+    manager.on_shop = partial(entrance.starting.reach, "shop")
     await manager.start(new=options.new)
     if manager.is_continued:
         say(
@@ -174,9 +175,10 @@ async def serve(
     await etcd.update()
     works = (etcd.run(), exercises.run(), AttemptSettler(manager, exercises).run(), in_browsers.run(), unsaved.run())
     beside = [asyncio.ensure_future(work) for work in works]
-    serving = [asyncio.ensure_future(server.serve()) for server in servers]
     try:
-        await _started(servers, serving)
+        await started(kube, serving[1])
+        entrance.app.open(app)
+        kube_app.open(gateway)
         on_ready()
         people.begin()
         done, _ = await asyncio.wait((*beside, *serving), return_when=asyncio.FIRST_COMPLETED)
@@ -197,34 +199,14 @@ async def serve(
             signal.signal(name, handler)
 
 
-def _page_server(app: FastAPI, options: ServerOptions) -> _Server:
-    return _Server(uvicorn.Config(
-        app, host=listening_address(options.host), port=options.port, http=IdleTimeoutProtocol,
-        log_level="warning", access_log=False, lifespan="off",
-        ws="websockets-sansio", ws_max_size=MAX_WEBSOCKET, ws_per_message_deflate=False,
-        ws_ping_interval=PING_EVERY_S, ws_ping_timeout=PONG_WITHIN_S, timeout_graceful_shutdown=1,
-    ))
-
-
-def _kubernetes_server(
-    gateway: Gateway, certificate: "ServerCertificate", options: ServerOptions
-) -> _Server:
-    return _Server(certificate.used_by(uvicorn.Config(
-        gateway, host=listening_address(options.host), port=options.kube_port, http=CertificateProtocol,
+def _kubernetes_server(app: WaitingApp, certificate: "ServerCertificate") -> PlainServer:
+    return PlainServer(certificate.used_by(uvicorn.Config(
+        app, http=CertificateProtocol, interface="asgi3",
         log_level="warning", access_log=False, lifespan="off", ws=StreamProtocol, ws_max_size=MAX_STREAM,
         ws_per_message_deflate=False, ws_ping_timeout=STREAM_PONG_S,
         ssl_certfile=certificate.credentials.certificate_file, ssl_keyfile=certificate.credentials.key_file,
         timeout_graceful_shutdown=1, ssl_context_factory=accept_certificates,
     )))
-
-
-async def _started(servers: tuple[uvicorn.Server, ...], serving: list["asyncio.Task[None]"]) -> None:
-    while not all(server.started for server in servers):
-        for task in serving:
-            if task.done():
-                task.result()
-                raise OSError("cannot listen on a port")
-        await asyncio.sleep(0.02)
 
 
 class ServerCertificate:

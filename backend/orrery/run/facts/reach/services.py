@@ -31,6 +31,7 @@ from orrery.run.facts.reach.service import ReachedService, RequestRoute
 from orrery.run.facts.traffic.dependencies import MOST_NEEDS, Dependencies, ServiceNeed, group_of, need_by_name
 from orrery.run.facts.traffic.ways import FailedRequest
 
+FEW_NODES = 20  # up to here, Services are judged again for the new rules of each single node
 _NETWORK_DAEMONS = (f"/{PROXY}", "/kindnetd")
 
 
@@ -302,7 +303,12 @@ class ServiceReach:
         node = event.source.partition("/")[0]
         keys = dict.fromkeys(name.partition(":")[0].partition(" ")[0] for name in event.services)
         found = filter(None, map(self.services.get, self.services if DNS in keys else keys))
-        self._note([service.key for service in found if service.routes.pop(node, None)])
+        changed = [service.key for service in found if service.routes.pop(node, None)]
+        if len(self._cluster.pods.nodes) <= FEW_NODES:
+            self._note(changed)
+        elif changed:  # the other nodes follow within moments
+            self._changed |= dict.fromkeys(changed)
+            self.on_unsettled()
 
     def _host_changed(self, event: TraceEvent) -> None:
         if not self._is_derived:

@@ -11,7 +11,8 @@ import asyncio
 import contextlib
 import logging
 import socket
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Sequence
+from functools import partial
 from typing import Any, cast
 
 from orrery.server.web.etcd.http_endpoints import REQUEST_LINE
@@ -41,20 +42,22 @@ class ProtocolMux:
         self._connect: Connect
         self._answer = answer
         self._client_ends: dict[_ClientEnd, None] = {}
-        self._server: asyncio.Server
+        self._servers: list[asyncio.Server] = []
 
-    async def reserve(self, host: str, port: int) -> None:
-        """Raises OSError where the port is in use."""
-        loop = asyncio.get_running_loop()
-        self._server = await loop.create_server(self._accept, host, port, start_serving=False)
+    async def reserve(self, host: str, port: int, sockets: Sequence[socket.socket] = ()) -> None:
+        """Binds the port, unless there are `sockets` that have it already. Raises OSError if it is in use."""
+        create = partial(asyncio.get_running_loop().create_server, self._accept, start_serving=False)
+        self._servers = [await create(sock=each) for each in sockets] or [await create(host, port)]
 
     async def open(self, connect: Connect) -> None:
         self._connect = connect
-        await self._server.start_serving()
+        for server in self._servers:
+            await server.start_serving()
 
     def close(self) -> None:
         """Stops accepting connections; open ones finish."""
-        self._server.close()
+        for server in self._servers:
+            server.close()
 
     def abort(self) -> None:
         for end in list(self._client_ends):

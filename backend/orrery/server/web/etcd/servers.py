@@ -5,6 +5,7 @@ keeps its port open and does not answer.
 """
 
 import asyncio
+import socket
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
@@ -44,11 +45,13 @@ class _Served(NamedTuple):
 
 class EtcdServers:
     """Ports for the members of the branch that real clients use now, which `branch` gives. `say` gets notes for
-    people."""
+    people. `sockets` have held some of the ports during the server's start."""
 
     def __init__(
-        self, branch: Callable[[], Branch], host: str, ports: Sequence[int], say: Callable[[str], object]
+        self, branch: Callable[[], Branch], host: str, ports: Sequence[int], say: Callable[[str], object],
+        sockets: dict[int, list[socket.socket]] | None = None,
     ) -> None:
+        self._sockets = sockets or {}
         self._branch = branch
         self._host = host
         self._ports = ports
@@ -79,6 +82,9 @@ class EtcdServers:
         for number, (host, listens) in enumerate(members[: len(self._ports)]):
             if listens and number not in self._servers:
                 await self._start(number, host, branch)
+        while self._sockets:  # of members that do not listen
+            for unused in self._sockets.popitem()[1]:
+                unused.close()
 
     async def _start(self, number: int, host: str, branch: Branch) -> None:
         port = self._ports[number]
@@ -87,7 +93,7 @@ class EtcdServers:
             return
         mux = ProtocolMux(HttpEndpoints(branch, host).answer)
         try:
-            await mux.reserve(self._host, port)
+            await mux.reserve(self._host, port, self._sockets.pop(port, ()))
         except OSError:
             if port not in self._refused:
                 self._say(

@@ -1,0 +1,11 @@
+"""Starts a run's process: ``python -m orrery.runner.start KEY SERVER_PID``. The last argument labels it for `ps`."""
+
+import gc
+import sys
+
+if __name__ == "__main__":
+    gc.disable()  # importing leaves no garbage, but looking for it would take a sixth of the time
+    from orrery.runner.process import main
+    from orrery.system.connections import LocalAddress
+
+    main(LocalAddress.from_environment(), sys.argv[1])
