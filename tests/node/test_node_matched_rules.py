@@ -9,7 +9,7 @@ import pytest
 from orrery.kernel import Kernel, TraceEvent
 from orrery.node.events import ServiceRouted
 from orrery.node.proxy import MODES, Netfilter, ProxyConfig, RuleTable, build_rules
-from orrery.node.proxy.matched import NodeRules, RoutedPacket
+from orrery.node.proxy.matched import NodeRules, RoutedPacket, matched_rules
 from orrery.node.proxy.rules import Destination
 
 CLUSTER_IP, NODE, POD, OUTSIDE = "10.96.0.20", "10.0.0.21", "10.244.1.9", "10.0.0.200"
@@ -213,3 +213,15 @@ def test_a_packet_for_a_pod_passes_the_rules_of_services_unchanged(mode: str) ->
     assert (event.chain, event.verdict, event.endpoint) == ("direct", "ACCEPT", "")
     matched = "\n".join(event.rules).lower()
     assert re.search("-j kube-services|jump services", matched) and "dnat --to" not in matched
+
+
+@pytest.mark.parametrize("affinity", ["None", "ClientIP"])
+def test_a_large_service_gives_the_same_list_although_only_the_chosen_endpoint_is_printed(affinity: str) -> None:
+    config, policies = ProxyConfig(mode="iptables"), ("Cluster", "Local")
+    for pods, inside, outside in product((range(1, 13), range(2, 14)), policies, policies):
+        table = table_with(pods, internalTrafficPolicy=inside, externalTrafficPolicy=outside, sessionAffinity=affinity)
+        printed, service = NodeRules(table, "worker-1", NODE, config), table.services["default/web"]
+        places = (Destination(CLUSTER_IP, 80, "TCP"), Destination(NODE, 30080, "TCP"))
+        for fields in product((POD, NODE, OUTSIDE), places, (None, *service.every[::5]), (False, True)):
+            packet = RoutedPacket(*fields)
+            assert matched_rules(service, "worker-1", NODE, config, packet) == (*printed.walk(packet).matched,)

@@ -18,17 +18,20 @@ class FaultOrigins:
 
     def __init__(self) -> None:
         self.faults: OrderedDict[int, TraceEvent] = OrderedDict()  # by number, the oldest first
-        self._first = 0  # the number of the event that `_recent` begins with
+        self._first = 0  # the number of the event that `_recent` begins with; it is empty until the first fault
         self._recent = array("q")
         self._older: OrderedDict[int, int] = OrderedDict()
 
     def add(self, event: TraceEvent) -> int:
         """Adds the next event; returns the number of the fault behind it, 0 if there is none."""
         recent = self._recent
+        is_fault = type(event) is FlowStarted and event.source == "outside"  # what people broke, set or repaired
+        if not recent and not is_fault:
+            return 0
         if not recent:
             self._first = event.id
         fault = self._of(event.parent) if event.parent else 0
-        if type(event) is FlowStarted and event.source == "outside":  # what people broke, set or repaired
+        if is_fault:
             self.faults[event.id] = event
             if len(self.faults) > FAULTS_KEPT:
                 self.faults.popitem(last=False)

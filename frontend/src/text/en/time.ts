@@ -4,7 +4,8 @@ export const time = {
   'speed.fastest': 'Fastest',
   'speed.label': 'Pace',
   'clock.overloaded': 'Can’t keep up: ×{rate}',
-  'clock.overloadedHint': 'This computer cannot simulate the cluster at the chosen speed. Nothing is skipped; time just passes more slowly. Choose a lower speed, or use fewer Pods, visitors or workers.',
+  'clock.overloadedHint':
+    'This computer cannot simulate the cluster at the chosen speed. Nothing is skipped; time just passes more slowly. Choose a lower speed, or use fewer Pods, visitors or workers.',
   'speed.rate': '×{rate}',
   'speed.still': 'paused',
 

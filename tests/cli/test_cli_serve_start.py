@@ -1,0 +1,72 @@
+"""While `orrery serve` starts, its page shows how far it has come, and everything else waits."""
+
+import asyncio
+import socket
+import ssl
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+from live_server import SMALL_CLUSTER
+
+from orrery.bench.ports import free_port
+from orrery.cluster import load
+from orrery.server.web.entrance import Entrance
+from orrery.server.web.server import ServerOptions, serve
+from orrery.server.web.starting_page import StartingPage
+
+pytestmark = pytest.mark.integration
+
+
+async def get(port, path, tls=None):
+    reader, writer = await asyncio.open_connection("127.0.0.1", port, ssl=tls)
+    writer.write(f"GET {path} HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n".encode())
+    try:
+        return (await reader.read()).decode()
+    finally:
+        writer.close()
+
+
+def test_early_requests_at_all_ports_are_answered_once_the_cluster_is_ready(tmp_path, monkeypatch):
+    monkeypatch.setenv("ORRERY_STATE", str(tmp_path))
+    port, kube_port, etcd_port = free_port(), free_port(), free_port()
+    tls = ssl.create_default_context()
+    tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
+
+    async def start():
+        entrance, steps, is_ready = Entrance(StartingPage(has_shop=True)), [], asyncio.Event()
+        entrance.starting.reach = steps.append
+        await entrance.open("127.0.0.1", port, kube_port, "127.0.0.1", [etcd_port])
+        places = ((port, "/healthz"), (port, "/api/info"), (kube_port, "/version", tls), (etcd_port, "/health"))
+        early = [asyncio.ensure_future(get(*place)) for place in places]
+        page = await get(port, "/?lang=ko")
+        assert "200 OK" in page and '<li id="loading" aria-current="step">시뮬레이터' in page
+        assert not any(each.done() for each in early)
+
+        options = ServerOptions(port=port, kube_port=kube_port, etcd_ports=(etcd_port,), demo=True)
+        serving = asyncio.ensure_future(serve(1, config, options, on_ready=is_ready.set, entrance=entrance))
+        try:
+            for answer in asyncio.as_completed(early):
+                assert (await answer).startswith("HTTP/1.1 200")
+            assert is_ready.is_set() and steps == ["booting", "shop"]
+            assert "orrery-starting" not in await get(port, "/")
+        finally:
+            serving.cancel()
+            with suppress(asyncio.CancelledError):
+                await serving
+
+    config = load(Path(SMALL_CLUSTER.partition("=")[2]))
+    asyncio.run(start())
+
+
+def test_an_etcd_port_that_is_in_use_does_not_stop_the_start():
+    async def start(taken):
+        entrance = Entrance(StartingPage())
+        await entrance.open("127.0.0.1", free_port(), free_port(), "127.0.0.1", [taken])
+        entrance.server.should_exit = True
+        await entrance.serving
+        entrance.kube_sockets[0].close()
+        return entrance.etcd_sockets
+
+    with socket.create_server(("127.0.0.1", 0)) as other:
+        assert asyncio.run(start(other.getsockname()[1])) == {}
