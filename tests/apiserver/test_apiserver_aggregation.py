@@ -70,6 +70,8 @@ def test_requests_for_another_servers_kinds_are_passed_on() -> None:
     listed = lab.ok("GET", "/apis/ice.example.com/v1")["resources"]
     assert [one["name"] for one in listed] == ["flavours"]
     assert lab.fails("GET", FLAVOURS, who=("ann", ("system:authenticated",)))[:2] == (403, "Forbidden")
+    lab.run(lab.server().etcd.put(ENDPOINTSLICES.key("default", "unreadable").encode(), b"no object"))
+    lab.settle(1)
     watch = lab.watch(FLAVOURS)
     assert watch.take(1) == [("ADDED", "mint")] and watch.is_silent()
     assert not lab.ok("GET", FLAVOURS, query={"fieldSelector": "metadata.name=nut"})["items"]

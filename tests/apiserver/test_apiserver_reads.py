@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import replace
 
 import pytest
 from apiserver_lab import CONFIGMAPS, PODS, Lab, config_map, pod
 
 from orrery.machinery import resources
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.encoding.protobuf_wire import fields
 
 TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
@@ -205,3 +207,14 @@ def test_the_same_revision_with_another_value_is_decoded_anew(lab: Lab) -> None:
     assert "immutable" not in storage.decode_for_list(stored)
     restored = replace(stored, value=stored.value.replace(b'"kind"', b'"immutable":true,"kind"'))
     assert storage.decode_for_list(restored)["immutable"] is True
+
+
+def test_a_list_continues_after_a_key_that_is_not_utf_8(lab: Lab) -> None:
+    key = resources.CONFIGMAPS.key("default", "a").encode() + b"\xb0"
+    odd = lab.ok("GET", f"{CONFIGMAPS}/a")
+    odd = odd | {"metadata": odd["metadata"] | {"name": text_of(b"a\xb0")}}
+    lab.run(lab.server().etcd.put(key, json.dumps(odd).encode()))
+    lab.settle()
+    first = lab.ok("GET", CONFIGMAPS, query={"limit": "2"})
+    rest = lab.ok("GET", CONFIGMAPS, query={"continue": first["metadata"]["continue"]})
+    assert (names(first), names(rest)) == (["a", odd["metadata"]["name"]], ["b", "c", "d", "e"])

@@ -65,6 +65,18 @@ def test_later_frames_make_up_for_the_time_that_a_busy_moment_has_cost(run):
 
 
 @pytest.mark.integration
+def test_a_run_is_not_calm_while_an_action_has_consequences_or_time_is_slowed(run):
+    assert run.pace.is_calm
+    run.actions.fault("crash-process", component=run.projections.consensus.leader)
+    calm = [run.tick(0.1) or run.pace.is_calm for _ in range(30)]
+    assert not all(calm)
+    run.control(ControlRequest(action="factor", factor=0.5))
+    run.kernel.run_for(60 * SECOND)
+    run.tick(FRAME_S)
+    assert not run.pace.is_calm
+
+
+@pytest.mark.integration
 def test_long_frames_draw_as_many_heartbeats_as_short_ones(run):
     def heartbeats(frame_s):
         batches = []

@@ -4,6 +4,7 @@
     opening          replays a run from its folder; `playing` then advances it in real time
     protocol         the messages to the server; `operations`: what can be asked
     live_run         a run with its pace, its audience, and its `batches` for pages
+    frame_times      how often it makes a frame, and whether the machine keeps up
     run_clock        the real time that a run sees; tests and recordings hold it, and move it themselves
     run_folder       the journal of actions, from which a run continues after a crash
     input_trial      replays a run that has crashed, with all of its inputs or with fewer

@@ -110,11 +110,10 @@ class PlayingRun:
     def _play(self, real_s: float) -> None:
         run, pace, frames = self.run, self.run.pace, self.run.frames
         begin_s, begin_ns, covered_s = monotonic(), run.kernel.now_ns, min(real_s, self._announced_s + LATEST_S)
-        is_calm = pace.mode != "fastest" and pace.rate == pace.factor == 1 and not pace.owed_ns and run.player is None
         if pace.running:
             chosen_rate = pace.factor if pace.mode == "real-time" else min(pace.factor, 1)
             frames.note(self._work._replace(real_s=real_s), chosen_rate)
-        if not is_calm:
+        if not pace.is_calm or run.player is not None:
             frames.wake()
         self._announced_s = frames.frame_s
         run.store.guard.call_always("a frame", run.play, covered_s, otherwise=None)

@@ -12,4 +12,5 @@
     objects/     the Kubernetes objects in etcd, now and in the past
     messages/    flows, and the messages between components
     handlers     how a projection asks for trace events
+    staleness    how a poll knows that nothing has changed
 """

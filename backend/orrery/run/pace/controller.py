@@ -111,7 +111,8 @@ class PaceController:
         self._facts = projections.causal.log
         self._behind_s = 0.0  # seconds of slow motion that virtual time has not made up for
         self._catch_up = CATCH_UP
-        self.owed_ns = 0
+        self._owed_ns = 0
+        self._flow_moved_ns = 0
         self._goal: StepKind | None = None
         self._goal_from_ns = 0
         self._goal_limit_ns = 0
@@ -136,6 +137,12 @@ class PaceController:
     @property
     def running(self) -> bool:
         return not self.paused or self._goal is not None
+
+    @property
+    def is_calm(self) -> bool:
+        """Whether time passes in real time, and only background messages have travelled lately."""
+        is_real_time = self.mode != "fastest" and self.rate == self.factor == 1 and not self._owed_ns
+        return is_real_time and self._kernel.now_ns - self._flow_moved_ns >= CALM_NS
 
     def play(self) -> None:
         self.paused, self._goal, self._hold = False, None, None
@@ -242,7 +249,7 @@ class PaceController:
         begin_ns = kernel.now_ns
         due_ns = max(1, round(wall_s * self.rate * SECOND))
         is_steady = self.mode != "fastest" and self.rate == self.factor <= 1
-        owed_ns = self.owed_ns if is_steady else 0
+        owed_ns = self._owed_ns if is_steady else 0
         end_ns = begin_ns + due_ns + min(owed_ns, due_ns // 2) if self.mode != "fastest" else FOREVER_NS
         end_ns = min(end_ns, self._last_ns, self._hold_ns())
         self._reached = False
@@ -253,7 +260,7 @@ class PaceController:
                 break
         passed_ns = kernel.now_ns - begin_ns
         is_late = is_steady and kernel.now_ns < end_ns and not self._reached and not self._at_last_step()
-        self.owed_ns = min(MOST_OWED_NS, owed_ns + due_ns - passed_ns) if is_late else max(0, owed_ns - due_ns // 2)
+        self._owed_ns = min(MOST_OWED_NS, owed_ns + due_ns - passed_ns) if is_late else max(0, owed_ns - due_ns // 2)
         if self.mode == "fastest":
             self.rate = passed_ns / SECOND / wall_s
             return wall_s
@@ -441,7 +448,10 @@ class PaceController:
 
     def _on_sent(self, event: MessageSent) -> None:
         self._retries.sent(event)
-        if event.quiet or not event.flow or (self.focus is not None and event.flow != self.focus):
+        if event.quiet or not event.flow:
+            return
+        self._flow_moved_ns = event.time_ns
+        if self.focus is not None and event.flow != self.focus:
             return
         self._awaited_messages[event.message] = True
         flow = self._flows.by_number.get(event.flow)

@@ -1,6 +1,7 @@
 """The server: the page with its websockets and HTTP API on one port, the Kubernetes API on another (TLS), and each etcd
 member on a port of its own.
 
+entrance      holds the ports, and serves the `starting_page` until the rest is ready
 server        starts everything on one event loop
 app           the FastAPI application: the page, /api, /ws
 access        who may reach the server, and what they may do
