@@ -70,7 +70,8 @@ def test_requests_for_another_servers_kinds_are_passed_on() -> None:
     listed = lab.ok("GET", "/apis/ice.example.com/v1")["resources"]
     assert [one["name"] for one in listed] == ["flavours"]
     assert lab.fails("GET", FLAVOURS, who=("ann", ("system:authenticated",)))[:2] == (403, "Forbidden")
-    lab.run(lab.server().etcd.put(ENDPOINTSLICES.key("default", "unreadable").encode(), b"no object"))
+    unreadable = ENDPOINTSLICES.key("default", "unreadable").encode()
+    lab.run(lab.server().etcd.put(unreadable, b"no object"))
     lab.settle(1)
     watch = lab.watch(FLAVOURS)
     assert watch.take(1) == [("ADDED", "mint")] and watch.is_silent()
@@ -84,6 +85,7 @@ def test_requests_for_another_servers_kinds_are_passed_on() -> None:
     assert watch.ends() and later.ends()  # another Pod has taken over
     resumed = lab.watch(FLAVOURS, query=since)
     assert resumed.next()[1]["code"] == 410 and resumed.ends(), "so the client lists again"
+    lab.run(lab.server().etcd.delete(unreadable))
     remote.alive = False
     assert lab.fails("GET", FLAVOURS)[:2] == (503, "ServiceUnavailable")
     lab.settle(31)

@@ -36,7 +36,7 @@ def test_the_starting_page_follows_the_steps_and_makes_way_for_the_page_at_the_s
     expect(page.locator("[aria-current=step]")).to_have_text("Starting the demo shop")
     call(entrance.app.open, HTMLResponse("<h1>Ready</h1>"))
     expect(page.locator("h1")).to_have_text("Ready")
-    assert page.url == f"{address}?lang=en#/raft"
+    expect(page).to_have_url(f"{address}?lang=en#/raft")
 
 
 def test_the_starting_page_says_when_its_server_has_stopped(chromium, starting):

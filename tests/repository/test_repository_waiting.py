@@ -24,6 +24,8 @@ MAY_USE_REAL_TIME = (
     "browser/manual_pictures.py",
     # `make fuzz` runs for a number of seconds; the tests give it a number of inputs instead.
     "parsers/parser_harness.py",
+    # They measure for `make bench-release`, and test nothing.
+    "compat/measured_server.py", "compat/server_cost.py",
 )
 
 

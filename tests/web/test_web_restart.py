@@ -129,5 +129,5 @@ def test_a_killed_server_continues_its_run_and_its_branches(killed: Any) -> None
     assert opened.returncode == 0, opened.stderr
     listed = json.loads(fresh.cli("runs", "list", "-o", "json").stdout)["runs"]
     view = next(run for run in fresh.get("/api/runs")[1]["runs"] if run["id"] == earlier["id"])
-    assert view["name"] == "Monday" and listed[-1]["busy"]
+    assert view["name"] == "Monday" and next(run for run in listed if run["id"] == earlier["id"])["busy"]
     assert _when_ready(fresh, view["branch"])["now_ns"] >= before["now_ns"]

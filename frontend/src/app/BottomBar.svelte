@@ -14,6 +14,7 @@
   import Transport from './Transport.svelte';
 
   const rate = $derived(store.pace.paused ? store.rate : store.rate || store.pace.rate);
+  const mostRate = $derived(store.pace.paused ? null : store.pace.most_rate);
   let forking = $state(false);
   let expanded = $state(false);
   /** A phone has one row until it is expanded. */
@@ -51,7 +52,7 @@
     <Transport {brief} />
     {#if !brief}<div data-need={backend.hasEnd ? undefined : 'act'}><Speed /></div>{/if}
   </div>
-  <div class="clock grid min-w-0" class:idle={store.live && !store.isBehind}>
+  <div class="clock grid min-w-0" class:idle={store.live && !store.isBehind && mostRate == null}>
     <output class="mono time weight-500 tight text-20" class:past={!store.live || store.isBehind} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>
     <p class="muted aligned nowrap gap-8">
       {#if !store.live}
@@ -62,8 +63,8 @@
         <span class="clip text-brass weight-600 no-phone" data-testid="behind">{t('animation.behind', { time: secondsText(Math.max(1, Math.floor(store.endNs / 1e9) - store.second) * 1e9) })}</span>
       {:else if store.pace.waiting_requests > 0 && store.pace.paused}
         <span class="waiting clip text-amber weight-600" title={t('clock.waiting', { count: store.pace.waiting_requests })}>{t('clock.waiting', { count: store.pace.waiting_requests })}</span>
-      {:else if store.pace.most_rate != null && !store.pace.paused}
-        <span class="clip text-amber weight-600" role="status" title={t('clock.overloadedHint')} data-testid="overloaded">{t('clock.overloaded', { rate: rateText(store.pace.most_rate) })}</span>
+      {:else if mostRate != null}
+        <span class="clip text-amber weight-600" title={t('clock.overloadedHint')} data-testid="overloaded">{t('clock.overloaded', { rate: rateText(mostRate) })}</span>
       {:else}
         <span class="rate text-ink weight-650" data-testid="rate">{rate < 1e-4 ? t('speed.still') : t('speed.rate', { rate: rateText(rate) })}</span>
       {/if}

@@ -6,8 +6,8 @@ both nodes, and the containers at the address. It goes on after an obstacle, so 
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import Literal, NamedTuple
+from collections.abc import Callable, Iterator
+from typing import Any, Literal, NamedTuple, TypeVar
 
 from orrery.kernel import Host
 from orrery.node.containerd.running import Running
@@ -16,6 +16,8 @@ from orrery.node.proxy.rules import Destination, Jump, RuleTable
 from orrery.node.traffic.connection import PROXY, without_proxy
 from orrery.node.traffic.fetch import listens
 from orrery.node.traffic.network import NodeNetwork, PodNetwork, is_filtered
+
+T = TypeVar("T")
 
 LONG_AFTER_START_NS = 1 << 60
 
@@ -121,8 +123,18 @@ class Forecast:
     def __init__(self, network: PodNetwork, daemons: Daemons) -> None:
         self.network = network
         self._daemons = daemons
-        self._open_ways: dict[tuple[object, ...], Way | None] = {}  # by endpoints and protocol
-        self._ways_event = 0  # they hold until the next event of the trace
+        self._shared: dict[tuple[object, ...], Any] = {}
+        self._shared_at = (0, 0)
+
+    def shared(self, client: ForecastClient, key: tuple[object, ...], find: Callable[[], T]) -> T:
+        """Returns a result that is the same for many clients. It holds until the next instant or event."""
+        kernel = self.network.nodes[client.node].host.kernel
+        if (now := (kernel.now_ns, kernel.trace.count)) != self._shared_at:
+            self._shared_at, self._shared = now, {}
+        if key not in self._shared:
+            self._shared[key] = find()
+        found: T = self._shared[key]
+        return found
 
     def through_service(self, client: ForecastClient, to: Destination) -> Way:
         """For a connection to a Service's address."""
@@ -139,7 +151,8 @@ class Forecast:
             sent_as = netfilter.ip if verdict.masquerades else ""
             return self.directly(client, Destination(verdict.ip, verdict.port, to.protocol), sent_as)
 
-        open_way = self._open_way(node.host, possible.jumps, to.protocol)
+        endpoints = possible.jumps, to.protocol
+        open_way = self.shared(client, endpoints, lambda: self._open_way(node.host, *endpoints))
         if open_way is None:
             return joined([way_to(jump) for jump in possible.jumps])
         if not (troubled := node.host.kernel.network.faulty_peers(client.node)):
@@ -150,14 +163,8 @@ class Forecast:
     def _open_way(self, here: Host, jumps: tuple[Jump | None, ...], protocol: str) -> Way | None:
         """Returns the way to these endpoints that all clients with healthy links share, so that a large Service is not
         followed once for each node. None: policies or missing routes make it depend on the client."""
-        if self._ways_event != here.kernel.trace.count:
-            self._ways_event, self._open_ways = here.kernel.trace.count, {}
-        if (jumps, protocol) not in self._open_ways:
-            is_shared = not self._daemons.may_filter() and self.network.has_all_routes
-            self._open_ways[jumps, protocol] = self._to_all(here, jumps, protocol) if is_shared else None
-        return self._open_ways[jumps, protocol]
-
-    def _to_all(self, here: Host, jumps: tuple[Jump | None, ...], protocol: str) -> Way | None:
+        if self._daemons.may_filter() or not self.network.has_all_routes:
+            return None
         targets = []
         for endpoint in (jump.endpoint for jump in jumps if jump is not None):
             if (there := self.network.host_of(endpoint.ip, here)) is None:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Coroutine
+from functools import partial
 from typing import Any, NamedTuple, TypeVar
 
 from orrery.node.proxy.rules import Destination, is_in
-from orrery.node.traffic.forecast import Forecast, ForecastClient, Obstacle, Way, joined
+from orrery.node.traffic.forecast import Forecast, ForecastClient, Obstacle, Target, Way, joined
 from orrery.userland.dns import DNS_PORT, DnsAnswer, DnsQuery
 from orrery.userland.program import QueryForecast
 from orrery.userland.resolver import Resolver, Unresolved
@@ -30,25 +31,25 @@ def forecast_lookup(forecast: Forecast, client: ForecastClient, read: ReadFile, 
         answers = [await answering[-1](query.name, kind) for kind in query.types]
         return DnsAnswer(answers[0].code, tuple(record for each in answers for record in each.records))
 
-    resolver = Resolver(ask, read)
-    if written := resolver.in_hosts_file(name):
-        return Lookup((written,))
-    way = _way_to(forecast, client, resolver.config.servers)
-    addresses, obstacles = dict[str, None](), [*way.obstacles]
-    for target in way.targets:
+    def at_server(target: Target) -> Lookup:
         server = forecast.server(target)
         would_answer = next(filter(None, (each.forecasts.get(DNS_PORT) for each in server.containers)), None)
         if server.obstacle is not None or would_answer is None:
-            obstacles.append(server.obstacle or Obstacle("closed", target.node, target=target))
-            continue
+            return Lookup((), (server.obstacle or Obstacle("closed", target.node, target=target),))
         answering.append(would_answer)
         try:
             _, answer = _at_once(resolver.search(name))
         except Unresolved:
-            obstacles.append(Obstacle("no-name", target.node, target=target))
-        else:
-            addresses |= dict.fromkeys(answer.of("A") or answer.of("AAAA"))
-    return Lookup((*addresses,), (*obstacles,))
+            return Lookup((), (Obstacle("no-name", target.node, target=target),))
+        return Lookup((*(answer.of("A") or answer.of("AAAA")),))
+
+    resolver = Resolver(ask, read)
+    if written := resolver.in_hosts_file(name):
+        return Lookup((written,))
+    way = _way_to(forecast, client, resolver.config.servers)
+    found = [forecast.shared(client, (resolver.config, name, each), partial(at_server, each)) for each in way.targets]
+    addresses = dict.fromkeys(address for each in found for address in each.addresses)
+    return Lookup((*addresses,), (*way.obstacles, *(obstacle for each in found for obstacle in each.obstacles)))
 
 
 def _way_to(forecast: Forecast, client: ForecastClient, servers: tuple[str, ...]) -> Way:

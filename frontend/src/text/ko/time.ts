@@ -3,7 +3,7 @@ export const time = {
   'speed.real-time': '실시간',
   'speed.fastest': '최고 속도',
   'speed.label': '속도',
-  'clock.overloaded': '계산이 밀림: ×{rate}',
+  'clock.overloaded': '속도를 못 따라감: ×{rate}',
   'clock.overloadedHint': '이 컴퓨터로는 선택한 속도로 클러스터를 시뮬레이션할 수 없습니다. 건너뛰는 일 없이 시간만 느리게 흐릅니다. 속도를 낮추거나 Pod, 방문자, 워커 수를 줄이세요.',
   'speed.rate': '×{rate}',
   'speed.still': '정지',
