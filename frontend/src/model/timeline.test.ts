@@ -8,7 +8,7 @@ const component = (id: string, state: ComponentRecord['state'] = 'running'): Com
 const message = (id: number, sent_ns: number, arrives_ns: number): MessageView => ({
   id, event: id, flow: 1, cause: 0, source: 'a', target: 'b', protocol: 'api', kind: '', label: '', quiet: false, sent_ns, arrives_ns, count: 1,
 });
-const pace: RecordSnapshot['pace'] = { mode: 'cinematic', paused: false, factor: 1, rate: 1, focus: null, waiting_requests: 0, every_message: false };
+const pace: RecordSnapshot['pace'] = { mode: 'cinematic', paused: false, factor: 1, rate: 1, focus: null, waiting_requests: 0, every_message: false, frame_ms: 25, most_rate: null };
 const snapshot = (now_ns: number, records: ComponentRecord[]): RecordSnapshot => ({
   type: 'snapshot', seq: 1, now_ns, records, messages: [], marks: [], pace, branches: [],
   run: { id: 'r', seed: 1, epoch_s: 0, cluster: 'c', kubernetes: 'v', version: '0', digest: '', branch: 'main', horizon_ns: 0, process: 0, kinds: {} },

@@ -13,7 +13,7 @@ import { story } from '../../model/stories.fixture';
 import { readingMs } from '../../model/reading';
 
 const MS = 1e6;
-const PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0.01, focus: 7, waiting_requests: 0, every_message: false };
+const PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0.01, focus: 7, waiting_requests: 0, every_message: false, frame_ms: 25, most_rate: null };
 const host = (name: string, up = true) => ({ type: 'host', id: `host/${name}`, name, role: name === 'cp-1' ? 'control-plane' : 'worker', order: 1, ip: '', up, clock_skew_ns: 0, disk_slow_ns: 0 }) as AnyRecord;
 const process = (id: string, state = 'running') => ({ type: 'component', id, host: id.split('/')[0], name: id.split('/')[1], state, since_ns: 0 }) as AnyRecord;
 const down = (name: string) => ({ type: 'fault', id: `fault/crash-host/${name}`, fault: 'crash-host', subject: name, arguments: { host: name } }) as AnyRecord;
