@@ -6,7 +6,7 @@ import pytest
 
 from orrery.kernel import SECOND
 from orrery.runner import checkpoints
-from orrery.runner.checkpoints import EVERY_S, MAX_KEPT, NEAR_NS, NEAR_S, SIZE, Checkpoints, ProcessSize
+from orrery.runner.checkpoints import BUSY_S, EVERY_S, MAX_KEPT, NEAR_NS, NEAR_S, SIZE, Checkpoints, ProcessSize
 
 
 @pytest.fixture
@@ -42,7 +42,7 @@ def test_an_idle_run_needs_few_checkpoints(
 ) -> None:
     now_ns = play(kept, monkeypatch, minutes=60, speed=100.0)
     gaps = [after.computed_s - before.computed_s for before, after in pairwise(kept._kept)]
-    assert gaps[-1] == pytest.approx(EVERY_S, rel=0.1) and longest_replay_s(kept, now_ns, 100.0) <= NEAR_S
+    assert gaps[-1] == pytest.approx(BUSY_S, rel=0.1) and longest_replay_s(kept, now_ns, 100.0) <= NEAR_S
     assert len(kept._kept) <= 12
 
 
@@ -62,24 +62,32 @@ def test_few_checkpoints_cover_the_last_ten_minutes_evenly(
     assert len(kept._kept) == 10 and longest_replay_s(kept, now_ns, 15.0) < 6
 
 
-def test_a_replay_takes_few_checkpoints(kept: Checkpoints, monkeypatch: pytest.MonkeyPatch) -> None:
-    kept.limit(1 << 40, 100 * SECOND)
-    monkeypatch.setattr(checkpoints, "process_time", lambda: 2 * EVERY_S)
+def test_a_replay_takes_few_checkpoints_until_it_is_near_its_end(kept, monkeypatch):
+    kept.limit(1 << 40, 2 * NEAR_NS)
+    monkeypatch.setattr(checkpoints, "process_time", lambda: BUSY_S)
     kept.count(SECOND)
-    assert kept.is_due(100 * SECOND) and not kept.is_due(99 * SECOND)
+    assert kept.is_due(NEAR_NS) and not kept.is_due(NEAR_NS - 1)
 
 
-@pytest.mark.parametrize(("now_ns", "is_calm", "is_due"), [(1, False, True), (1, True, False), (0, False, False)])
-def test_waking_up_in_a_calm_or_paused_run_counts_for_less(kept, monkeypatch, now_ns, is_calm, is_due):
+def test_a_busy_run_takes_its_checkpoint_when_it_calms_down(kept, monkeypatch):
+    monkeypatch.setattr(checkpoints, "process_time", lambda: 2 * EVERY_S)
+    kept.count(1)
+    assert not kept.is_due(1)
+    kept.count(2, is_calm=True)
+    assert kept.is_due(2)
+
+
+@pytest.mark.parametrize(("now_ns", "is_calm"), [(1, True), (0, False)])
+def test_waking_up_in_a_calm_or_paused_run_counts_for_less(kept, monkeypatch, now_ns, is_calm):
     monkeypatch.setattr(checkpoints, "process_time", lambda: 2 * EVERY_S)
     kept.count(now_ns, is_calm=is_calm)
-    assert kept.is_due(now_ns) is is_due
+    assert not kept.is_due(now_ns)
 
 
 def test_checkpoints_are_ended_when_their_memory_is_lowered_or_they_grow(
     kept: Checkpoints, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    now_ns = play(kept, monkeypatch, minutes=10, speed=100.0)
+    now_ns = play(kept, monkeypatch, minutes=10, speed=30.0)
     kept.limit(4 * SIZE, now_ns)
     assert len(kept._kept) == 4
     monkeypatch.setattr(checkpoints, "size_of", lambda process: ProcessSize(2 * SIZE, 2 * SIZE))

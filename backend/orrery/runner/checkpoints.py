@@ -6,7 +6,7 @@ plays on, and the checkpoint keeps waiting. All of them share memory that has no
 Repeating a run takes about as long as computing it took, so the computing time since the last checkpoint decides when
 the next one is due. Gaps may grow with their age, but in the last ten minutes only to NEAR_S. If memory does not allow
 that, checkpoints are spread evenly over those minutes: the one is ended that leaves the shortest gap. A run whose
-memory is too little for one has none. Somebody waits for a replay, and each checkpoint slows it down, so it takes few.
+memory is too little for one has none. Each checkpoint slows the run down, so a busy run or a replay takes fewer.
 """
 
 import contextlib
@@ -21,13 +21,14 @@ from orrery.kernel.units import SECOND
 from orrery.run.trials.forks import fork, resume_in_fork
 from orrery.system.processes import kill, own_memory
 
-EVERY_S = 1.0  # computing time between two checkpoints, at least: they slow the run down by about a tenth
+EVERY_S = 1.0  # computing time between two checkpoints, at least: each costs about a tenth of a second
+BUSY_S = 2.5  # and unless the run is calm or paused
+REPLAY_S = 18.0  # and while a replay is still far from its end
 NEAR_NS = 600 * SECOND  # from the present
 NEAR_S = 3.0  # computing time between two checkpoints there, at most, if there is enough memory
 FAR_S = 6.0  # and what is always allowed further back
 AGE_SHARE = 0.5  # of the computing time since its end, that a gap may have
 CALM_SHARE = 0.4  # of a calm run's computing time that a replay needs: the rest goes into waking up for each frame
-REPLAY_FACTOR = 3  # by which the gaps are longer during a replay
 FAR_WEIGHT = 0.02  # of a gap further back, compared with one near the present, if there is not
 MAX_KEPT = 40  # each is a process with a socket
 SIZE = 64 << 20  # that a checkpoint soon takes, because the run's process changes the memory that they share
@@ -76,6 +77,7 @@ class Checkpoints:
         self._most_bytes = 0
         self._present_ns = 0
         self._measured_s = 0.0
+        self._has_time = False
         self._every_s = EVERY_S
         self._release = release
         self._kept: list[Checkpoint] = []
@@ -85,6 +87,7 @@ class Checkpoints:
     def count(self, now_ns: int, *, is_calm: bool = False) -> None:
         """Counts the computing time since the last call, as far as a replay would need it."""
         spent_s = process_time() - self._counted_s
+        self._has_time = is_calm or now_ns == self._counted_ns
         if now_ns != self._counted_ns:
             self._computed_s += CALM_SHARE * spent_s if is_calm else spent_s
         self._counted_s, self._counted_ns = self._counted_s + spent_s, now_ns
@@ -97,9 +100,8 @@ class Checkpoints:
             self._keep_within_limit()
 
     def is_due(self, now_ns: int) -> bool:
-        is_near = now_ns >= self._present_ns - NEAR_NS
-        factor = REPLAY_FACTOR if now_ns < self._present_ns else 1
-        return self._computed_s - self._taken_s >= factor * (self._every_s if is_near else FAR_S)
+        gap_s = self._every_s if now_ns >= self._present_ns - NEAR_NS else REPLAY_S
+        return self._computed_s - self._taken_s >= (gap_s if self._has_time else max(gap_s, BUSY_S))
 
     def take(self, now_ns: int) -> None:
         """Takes a checkpoint, if there is memory for it. Raises Resumed in a copy."""

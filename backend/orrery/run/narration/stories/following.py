@@ -8,9 +8,9 @@ from functools import partial
 from orrery.apiserver.events import RequestAudited
 from orrery.client.events import LeadershipChanged, WaitReported
 from orrery.etcd.events import EtcdApplied, RaftStateChanged, VoteCast, VotesCounted
-from orrery.kernel import MILLISECOND, SECOND, FlowStarted, MessageSent, TraceEvent, localized
+from orrery.kernel import SECOND, FlowStarted, MessageSent, TraceEvent, localized
 from orrery.machinery.objects import uid_of
-from orrery.machinery.resources import EVENTS, LEASES, PODS
+from orrery.machinery.resources import EVENTS, LEASES
 from orrery.node.events import ContainerChanged, ProbeResult, SandboxChanged
 from orrery.run.facts.causal.components import WRITES
 from orrery.run.facts.causal.writes import write_of
@@ -30,8 +30,6 @@ MOST_FOLLOWED = 8  # stories that go on at the same time
 LOOKS_BACK_NS = 120 * SECOND  # for so long after its end, the latest story may still get a step
 UNANSWERED_NS = 3 * SECOND // 2
 LOOK_NS, BLOCKED_LOOK_NS = SECOND // 2, 2 * SECOND
-FEW_PODS = 60  # up to here, tellers look after each change; above, they rest for REST_NS for each further Pod
-REST_NS = MILLISECOND
 _EVENTS = (
     SchedulingDecision, SandboxChanged, ContainerChanged, ProbeResult, RaftStateChanged, VoteCast, VotesCounted,
     LeadershipChanged,
@@ -227,7 +225,7 @@ class Stories:
 
     def _look(self) -> None:
         now_ns = self._sources.now_ns
-        self._rested_ns = now_ns + REST_NS * max(0, self._sources.objects.count_of(PODS) - FEW_PODS)
+        self._rested_ns = now_ns + self._sources.rest_ns
         is_waiting = self._unanswered or any(each.teller.story.state == "running" for each in self._tellings)
         self._due_ns = max(self._rested_ns, now_ns + (LOOK_NS if is_waiting else BLOCKED_LOOK_NS))
         overdue = [each for each in self._unanswered if now_ns - each.start.time_ns >= UNANSWERED_NS]

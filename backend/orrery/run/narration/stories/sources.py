@@ -4,6 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from orrery.cluster import Cluster
+from orrery.kernel import MILLISECOND
 from orrery.machinery.objects import Object, find_condition, name_of, node_name_of, pod_is_ready, uid_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.kubelet.manifests.static_pods import uid_on_node
@@ -18,6 +19,9 @@ from orrery.run.facts.objects.stored import Objects
 from orrery.run.facts.traffic.dependencies import Dependencies
 from orrery.run.facts.workloads.pod_processes import PodProcesses
 from orrery.run.narration.moments.log import MomentLog
+
+FEW_PODS = 60  # up to here, tellers look after each change; above, they rest for REST_NS for each further Pod
+REST_NS = MILLISECOND
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +41,11 @@ class StorySources:
     @property
     def now_ns(self) -> int:
         return self.cluster.kernel.now_ns
+
+    @property
+    def rest_ns(self) -> int:
+        """The least time between two looks at the cluster."""
+        return REST_NS * max(0, self.objects.count_of(PODS) - FEW_PODS)
 
     def node(self, name: str) -> Object | None:
         stored = self.objects.get(NODES, "", name)

@@ -35,6 +35,7 @@ STEADY_NS = 15 * SECOND  # after crashes, Pods have to stay ready so long
 SLOW_NS = 12 * SECOND  # after so long without a step, a story says what takes the time
 PATIENCE_NS = 420 * SECOND  # and after so long it no longer expects an end
 RECOVERS_NS = 5 * SECOND
+INQUIRY_RESTS = 20  # finding an obstacle takes much longer than the rest of a look
 MOST_DOWNTIMES = 100
 OUTAGE = "outage"
 _OUTAGE = localized("Outage", "서비스 중단")
@@ -57,6 +58,7 @@ class Storyteller:
         self._unplaced = sources.unschedulable_pods()  # for which the action may make room
         self._seen: tuple[str, int] = ("", 0)  # what the obstacle is, and since when it is there
         self._blocks = ""  # the key of the last obstacle that was told
+        self._inquires_ns = 0  # when it may look for an obstacle again
         self._troubled_ns = 0  # when a workload was last seen incomplete
         self._complete_ns = 0  # and since when all are complete; 0: they are not
 
@@ -212,7 +214,8 @@ class Storyteller:
         self._complete_ns = 0
         now_ns = self._troubled_ns = self.sources.now_ns
         is_slow = self.story.quiet_ns >= SLOW_NS and not only_lasting
-        if self.story.quiet_ns >= SECOND // 2:
+        if self.story.quiet_ns >= SECOND // 2 and now_ns >= self._inquires_ns:
+            self._inquires_ns = now_ns + min(CONFIRMS_NS // 4, INQUIRY_RESTS * self.sources.rest_ns)
             self._name_obstacle(
                 workload, obstacle_of(self.sources.inquire(), workload.document, self.placement.refusals), is_slow
             )
