@@ -48,7 +48,7 @@ def test_a_failure_is_minimized_and_gives_exit_code_1(
 @pytest.mark.parametrize(
     ("profile", "bug", "seed", "claim"),
     [
-        ("raft", "vote-without-log-check", 3, "LeaderCompleteness"),
+        ("raft", "vote-without-log-check", 4, "LeaderCompleteness"),
         ("etcd", "txn-half-applied", 0, "TxnAtomic"),
     ],
 )

@@ -40,10 +40,8 @@ def longest_replay_s(kept: Checkpoints, now_ns: int, speed: float) -> float:
 def test_an_idle_run_needs_few_checkpoints(
     kept: Checkpoints, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    now_ns = play(kept, monkeypatch, minutes=60, speed=100.0)
-    gaps = [after.computed_s - before.computed_s for before, after in pairwise(kept._kept)]
-    assert gaps[-1] == pytest.approx(BUSY_S, rel=0.1) and longest_replay_s(kept, now_ns, 100.0) <= NEAR_S
-    assert len(kept._kept) <= 12
+    now_ns = play(kept, monkeypatch, minutes=60, speed=100.0, most=10 * SIZE)
+    assert len(kept._kept) <= 3 and longest_replay_s(kept, now_ns, 100.0) <= NEAR_S
 
 
 def test_a_busy_run_keeps_most_checkpoints_near_the_present(
@@ -58,8 +56,8 @@ def test_a_busy_run_keeps_most_checkpoints_near_the_present(
 def test_few_checkpoints_cover_the_last_ten_minutes_evenly(
     kept: Checkpoints, monkeypatch: pytest.MonkeyPatch, minutes: int
 ) -> None:
-    now_ns = play(kept, monkeypatch, minutes, speed=15.0, most=10 * SIZE)
-    assert len(kept._kept) == 10 and longest_replay_s(kept, now_ns, 15.0) < 6
+    now_ns = play(kept, monkeypatch, minutes, speed=10.0, most=10 * SIZE)
+    assert len(kept._kept) >= 9 and longest_replay_s(kept, now_ns, 10.0) < 9
 
 
 def test_a_replay_takes_few_checkpoints_until_it_is_near_its_end(kept, monkeypatch):

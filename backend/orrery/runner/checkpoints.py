@@ -4,14 +4,17 @@ A checkpoint is a forked process that waits. To begin a branch, it forks again: 
 plays on, and the checkpoint keeps waiting. All of them share memory that has not changed since.
 
 Repeating a run takes about as long as computing it took, so the computing time since the last checkpoint decides when
-the next one is due. Gaps may grow with their age, but in the last ten minutes only to NEAR_S. If memory does not allow
-that, checkpoints are spread evenly over those minutes: the one is ended that leaves the shortest gap. A run whose
-memory is too little for one has none. Each checkpoint slows the run down, so a busy run or a replay takes fewer.
+the next one is due. Each checkpoint slows the run down, so a busy run or a replay takes fewer.
+
+A checkpoint soon takes 100 MB. All of their memory is only used to keep the gaps of the last ten minutes below NEAR_S;
+shorter gaps and older checkpoints get a share of it. The one that leaves the shortest gap is ended first. A run whose
+memory is too little for one has none.
 """
 
 import contextlib
 import socket
 from collections.abc import Callable, Iterator
+from math import inf
 from time import monotonic, process_time
 from typing import NamedTuple
 
@@ -22,14 +25,15 @@ from orrery.run.trials.forks import fork, resume_in_fork
 from orrery.system.processes import kill, own_memory
 
 EVERY_S = 1.0  # computing time between two checkpoints, at least: each costs about a tenth of a second
-BUSY_S = 2.5  # and unless the run is calm or paused
-REPLAY_S = 18.0  # and while a replay is still far from its end
+BUSY_S = 2.4  # and unless the run is calm or paused
+LONGEST_S = 12.0  # and at most, if few fit into the memory
+REPLAY_S = 18.0  # between two while a replay is still far from its end
 NEAR_NS = 600 * SECOND  # from the present
-NEAR_S = 3.0  # computing time between two checkpoints there, at most, if there is enough memory
-FAR_S = 6.0  # and what is always allowed further back
-AGE_SHARE = 0.5  # of the computing time since its end, that a gap may have
+NEAR_S = 5.0  # computing time between two checkpoints there, at most, if there is enough memory
+SPARE_SHARE = 0.3  # of the memory, for checkpoints that this does not need
+NEEDED_S = 4.5  # between two checkpoints once that share is used up
 CALM_SHARE = 0.4  # of a calm run's computing time that a replay needs: the rest goes into waking up for each frame
-FAR_WEIGHT = 0.02  # of a gap further back, compared with one near the present, if there is not
+FAR_WEIGHT = 0.02  # of a gap further back, compared with one near the present
 MAX_KEPT = 40  # each is a process with a socket
 SIZE = 64 << 20  # that a checkpoint soon takes, because the run's process changes the memory that they share
 MEASURE_EVERY_S = 5.0  # also without a new checkpoint, because they grow
@@ -140,8 +144,10 @@ class Checkpoints:
         each = max(checkpoint.size.private for checkpoint in self._kept[-3:])
         total = sum(checkpoint.size.proportional for checkpoint in self._kept) + each - self._kept[-1].size.private
         self._spread(spare=(self._most_bytes - total) // max(each, 1))
-        if (needless := next(self._not_needed(), None)) is not None:  # one at a time, as each changes the gaps
-            total -= self._end_one(needless)
+        if total + each > self._most_bytes * SPARE_SHARE:
+            self._every_s = max(self._every_s, NEEDED_S)
+        while total > self._most_bytes * SPARE_SHARE and (spare := min(self._gaps(NEAR_S), default=None)) is not None:
+            total -= self._end_one(spare[1])
         while self._kept and (len(self._kept) > MAX_KEPT or total > self._most_bytes):
             total -= self._end_one(min(self._gaps(), default=(0, 0))[1])
 
@@ -153,7 +159,7 @@ class Checkpoints:
         first = next((each for each in reversed(kept) if each.time_ns <= near_ns), kept[0])
         covered_ns = max(NEAR_NS, kept[-1].time_ns - first.time_ns)
         near_s = (kept[-1].computed_s - first.computed_s) * NEAR_NS / covered_ns
-        self._every_s = min(2 * FAR_S, max(EVERY_S, near_s / max(1, fitting - 2)))
+        self._every_s = min(LONGEST_S, max(EVERY_S, near_s / max(1, fitting - 2)))
 
     def _end_one(self, index: int) -> int:
         """Ends a checkpoint, and returns the bytes that this frees."""
@@ -161,20 +167,16 @@ class Checkpoints:
         checkpoint.end()
         return checkpoint.size.private
 
-    def _not_needed(self) -> Iterator[int]:
-        """The checkpoints without which the gap would still be short enough."""
-        for index, (before, after) in enumerate(zip(self._kept, self._kept[2:], strict=False), 1):
-            by_age_s = AGE_SHARE * (self._computed_s - after.computed_s)
-            is_near = after.time_ns >= self._present_ns - NEAR_NS
-            if after.computed_s - before.computed_s <= (min(by_age_s, NEAR_S) if is_near else max(by_age_s, FAR_S)):
-                yield index
-
-    def _gaps(self) -> Iterator[tuple[float, int]]:
-        """For each checkpoint but the last: the gap that would be left without it, and its index."""
+    def _gaps(self, longest_near_s: float = inf) -> Iterator[tuple[float, int]]:
+        """For each checkpoint but the last: the gap that would be left without it, and its index. Leaves out those
+        whose gap would be near the present and longer than `longest_near_s`."""
         times_s = [0.0, *(checkpoint.computed_s for checkpoint in self._kept)]
         for index, after in enumerate(self._kept[1:]):
-            weight = 1.0 if after.time_ns > self._present_ns - NEAR_NS else FAR_WEIGHT
-            yield (after.computed_s - times_s[index]) * weight, index
+            gap_s = after.computed_s - times_s[index]
+            if after.time_ns <= self._present_ns - NEAR_NS:
+                yield gap_s * FAR_WEIGHT, index
+            elif gap_s <= longest_near_s:
+                yield gap_s, index
 
 
 def _serve_orders(orders: socket.socket) -> None:
