@@ -43,7 +43,8 @@ def test_there_are_as_many_lessons_exercises_and_scenes_as_promised():
 
 def test_the_readmes_figures_are_those_of_the_benchmarks():
     measured = re.findall(r"\d[\d.,]*\d|\d", (ROOT / "docs" / "benchmarks.md").read_text(encoding="utf-8"))
-    told = " ".join(each for each in sentences() if re.search("frames a second|as fast as|with real time|viewers can watch", each))
+    about_speed = re.compile("frames a second|as fast as|with real time|viewers can watch")
+    told = " ".join(filter(about_speed.search, sentences()))
     figures = re.findall(r"\d[\d.,]*\d|\d", told)
     assert len(figures) >= 6 and [each for each in figures if each not in measured] == []
 
