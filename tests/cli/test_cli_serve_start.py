@@ -11,7 +11,7 @@ from live_server import SMALL_CLUSTER
 
 from orrery.bench.ports import free_port
 from orrery.cluster import load
-from orrery.server.web.entrance import Entrance
+from orrery.server.web.entrance import Entrance, WaitingApp
 from orrery.server.web.server import ServerOptions, serve
 from orrery.server.web.starting_page import StartingPage
 
@@ -57,6 +57,23 @@ def test_early_requests_at_all_ports_are_answered_once_the_cluster_is_ready(tmp_
 
     config = load(Path(SMALL_CLUSTER.partition("=")[2]))
     asyncio.run(start())
+
+
+@pytest.mark.parametrize(("kind", "answer"), [("http", {"status": 503}), ("websocket", {"type": "websocket.close"})])
+def test_a_request_that_waits_for_a_start_that_fails_is_refused_without_an_error(kind, answer):
+    sent = []
+
+    async def send(message):
+        sent.append(message)
+
+    async def fail():
+        waiting = asyncio.ensure_future(WaitingApp()({"type": kind}, None, send))
+        await asyncio.sleep(0)
+        waiting.cancel()
+        await waiting
+
+    asyncio.run(fail())
+    assert answer.items() <= sent[0].items()
 
 
 def test_an_etcd_port_that_is_in_use_does_not_stop_the_start():

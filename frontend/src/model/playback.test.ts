@@ -85,7 +85,7 @@ describe('the playback clock', () => {
     const speeds = steps.slice(30).map((step) => step / 16);
     expect(Math.min(...speeds)).toBeGreaterThan(0.85);
     expect(Math.max(...speeds)).toBeLessThan(1.15);
-    frameMs = 25;
+    playback.expectEvery((frameMs = 25), true);
     send();
     play(playback, 4);
     expect(playback.displayNs).toBeGreaterThanOrEqual(nowMs);

@@ -76,9 +76,9 @@ export class Playback {
     this.liveNs = ns;
   }
 
-  /** Sets the real time between the server's frames. Shorter ones follow a click, which should be seen at once. */
-  expectEvery(frameMs: number): void {
-    this.needlessMs = Math.max(0, this.needlessMs + this.frameMs - frameMs);
+  /** Sets the real time between the server's frames. `isAwaited`: a click has caused this, and should be seen at once. */
+  expectEvery(frameMs: number, isAwaited = false): void {
+    if (isAwaited) this.needlessMs = Math.max(0, this.needlessMs + this.frameMs - frameMs);
     this.frameMs = frameMs;
   }
 

@@ -494,7 +494,7 @@ export class Store {
     this.recording.live.extend(batch);
     this.playback.push(batch.stretch);
     if (batch.pace) this.present = batch.pace;
-    if (batch.pace) this.playback.expectEvery(batch.pace.frame_ms ?? FRAME_MS);
+    if (batch.pace) this.playback.expectEvery(batch.pace.frame_ms ?? FRAME_MS, globalThis.navigator?.userActivation?.isActive);
     if (batch.pace && this.live && !this.isBehind) this.pace = batch.pace;
     if (batch.branches) this.follow(batch.branches);
     if (batch.digest && this.run) this.run = { ...this.run, digest: batch.digest };

@@ -9,7 +9,9 @@ import socket
 from collections.abc import Iterator, Sequence
 
 import uvicorn
+from starlette.responses import PlainTextResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.websockets import WebSocketClose
 
 from orrery.server.web.access.hosts import listening_address
 from orrery.server.web.idle_connections import IdleTimeoutProtocol
@@ -18,6 +20,7 @@ from orrery.server.web.starting_page import StartingPage
 MAX_WEBSOCKET = 64 << 10  # bytes of one frame from a browser
 PING_EVERY_S, PONG_WITHIN_S = 5.0, 10.0  # to notice pages that are gone
 BACKLOG = 2048  # connections that wait to be accepted
+_STOPPED = PlainTextResponse("The server stopped before it was ready. Its terminal says why.", 503)
 
 
 class PlainServer(uvicorn.Server):
@@ -44,7 +47,11 @@ class WaitingApp:
         if self._app is None and self._starting is not None and self._starting.answers(scope):
             await self._starting(scope, receive, send)
             return
-        await self._is_open.wait()
+        try:
+            await self._is_open.wait()
+        except asyncio.CancelledError:  # the start has failed or was interrupted; uvicorn would log a traceback
+            await (_STOPPED if scope["type"] == "http" else WebSocketClose())(scope, receive, send)
+            return
         assert self._app is not None
         await self._app(scope, receive, send)
 
