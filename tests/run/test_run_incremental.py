@@ -91,6 +91,7 @@ def test_under_chaos(seed):
 
 def test_after_each_single_fault_of_a_healthy_control_plane():
     cluster = demo()
+    seen = set()
     entry, leader = cluster.simulation.config.load_balancer.name, cluster.leader("kube-scheduler")
     for name, arguments in (
         ("cut-link", {"host": entry, "peer": "cp-1"}), ("slow-link", {"host": "cp-1", "peer": "cp-2", "extra_ms": 5}),
@@ -98,9 +99,10 @@ def test_after_each_single_fault_of_a_healthy_control_plane():
         ("crash-process", {"component": "cp-2/kube-apiserver"}),
     ):
         cluster.fault(name, 0, **arguments)
-        play_and_compare(cluster.simulation, 20)
+        seen |= play_and_compare(cluster.simulation, 20)
         cluster.fault("heal-all", 0)
         play_and_compare(cluster.simulation, 20)
+    assert {"link", "outage"} <= seen
 
 
 def test_while_a_container_ends_without_its_runtime_and_the_control_plane_fails():

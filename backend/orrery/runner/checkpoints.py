@@ -6,8 +6,8 @@ plays on, and the checkpoint keeps waiting. All of them share memory that has no
 Repeating a run takes about as long as computing it took, so the computing time since the last checkpoint decides when
 the next one is due. Each checkpoint slows the run down, so a busy run or a replay takes fewer.
 
-A checkpoint soon takes 100 MB. All of their memory is only used to keep the gaps of the last ten minutes below NEAR_S;
-shorter gaps and older checkpoints get a share of it. The one that leaves the shortest gap is ended first. A run whose
+Checkpoints use their whole memory limit only if the last ten minutes need it, to keep each gap below NEAR_S. Otherwise
+they use about SPARE_SHARE of it. The one that leaves the shortest gap is ended first. A run whose
 memory is too little for one has none.
 """
 
@@ -30,7 +30,7 @@ LONGEST_S = 12.0  # and at most, if few fit into the memory
 REPLAY_S = 18.0  # between two while a replay is still far from its end
 NEAR_NS = 600 * SECOND  # from the present
 NEAR_S = 5.0  # computing time between two checkpoints there, at most, if there is enough memory
-SPARE_SHARE = 0.3  # of the memory, for checkpoints that this does not need
+SPARE_SHARE = 0.3  # of the memory, up to which more checkpoints are kept than NEAR_S requires
 NEEDED_S = 4.5  # between two checkpoints once that share is used up
 CALM_SHARE = 0.4  # of a calm run's computing time that a replay needs: the rest goes into waking up for each frame
 FAR_WEIGHT = 0.02  # of a gap further back, compared with one near the present
@@ -116,7 +116,7 @@ class Checkpoints:
         def wait() -> None:
             ours.close()
             self._release()
-            self._counted_s = self._computed_s = self._taken_s = 0.0  # computing time begins anew in each process
+            self._counted_s = self._computed_s = self._taken_s = 0.0  # a new process's CPU time starts at 0
             self._every_s = EVERY_S
             _serve_orders(theirs)
 
