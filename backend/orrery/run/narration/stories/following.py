@@ -117,9 +117,11 @@ class Stories:
                 )
 
     def _begin_fault(self) -> None:
+        """Begins the story at the fault's own instant, so that it does not depend on when a frame ends."""
         if (fault := self._fault) is not None:
             self._fault = None
-            self._begin(kinds.of_fault(self._sources, self._new_story(fault.start), fault), None)
+            with self._sources.as_of(fault.start.time_ns):
+                self._begin(kinds.of_fault(self._sources, self._new_story(fault.start), fault), None)
 
     def _new_story(self, start: FlowStarted) -> LiveStory:
         return LiveStory(self._sources, start.flow, start.time_ns)

@@ -1,6 +1,7 @@
 """The projections that stories are built from."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 
 from orrery.cluster import Cluster
@@ -24,7 +25,7 @@ FEW_PODS = 60  # up to here, tellers look after each change; above, they rest fo
 REST_NS = MILLISECOND
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class StorySources:
     cluster: Cluster
     objects: Objects
@@ -37,10 +38,20 @@ class StorySources:
     quorum: Quorum
     control_plane: ControlPlane
     dependencies: Dependencies
+    _earlier_ns: int | None = None
 
     @property
     def now_ns(self) -> int:
-        return self.cluster.kernel.now_ns
+        return self.cluster.kernel.now_ns if self._earlier_ns is None else self._earlier_ns
+
+    @contextmanager
+    def as_of(self, time_ns: int) -> Iterator[None]:
+        """Dates what is told meanwhile to an earlier instant, since which nothing has happened."""
+        self._earlier_ns = time_ns
+        try:
+            yield
+        finally:
+            self._earlier_ns = None
 
     @property
     def rest_ns(self) -> int:
