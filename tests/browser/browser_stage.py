@@ -138,6 +138,8 @@ class Stage:
         """`held`: from now on, time passes only while the test waits (see `page_time`)."""
         if held:
             self.time.hold()
+        else:
+            self.time.finish_booting()
         self.page.goto(f"{self.server.address}/?lang={language}&theme={theme}#/{route}")
         components = self.page.locator("main [data-component]")
         self._wait_for_page("the cluster is drawn", lambda: self.part("narration").count() and components.count() > 15)

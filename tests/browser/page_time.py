@@ -14,7 +14,7 @@ from waiting import LOOK_S, Description, T, until
 
 TICK_MS = 100
 FRAME_MS = 300  # a page at rest draws at least one frame in this time
-START_NS = 10_000_000_000  # where a held run begins: the default cluster has booted, and its DNS is ready
+START_NS = 10_000_000_000  # where a test's run begins: the default cluster has booted, and its DNS is ready
 
 # About 20 a second: without a graphics processor, drawing takes almost half of a test's CPU time.
 FEWER_FRAMES = """{
@@ -72,9 +72,13 @@ class PageTime:
         self._page.add_init_script(FEWER_FRAMES)  # Playwright's clock has replaced `requestAnimationFrame`
         self.is_held = True
         if self._server is not None:
-            reading = self._server.move_clock(held=True)
-            self._inputs = reading["inputs"]
-            self._server.advance(max(0, START_NS - reading["now_ns"]) / 1e9)
+            self._inputs = self._server.move_clock(held=True)["inputs"]
+            self.finish_booting()
+
+    def finish_booting(self) -> None:
+        """Moves a new run past the start of its DNS Pods, which would race with a test's first actions."""
+        if (left_ns := START_NS - self._server.move_clock()["now_ns"]) > 0:
+            self._server.advance(left_ns / 1e9)
 
     def read_along(self) -> None:
         """Lets stories play at their own pace. Call it before the page is loaded."""

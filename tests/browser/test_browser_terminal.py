@@ -55,7 +55,7 @@ def test_the_lectures_commands_run_while_the_stage_is_visible(stage: Stage) -> N
     stage.page.locator(".xterm-helper-textarea").focus()
     type_line(stage, "clear")
     type_line(stage, "etcdctl watch --prefix /registry/pods/")
-    stage.wait("the line is taken before any Pod is written", lambda: "etcdctl watch" in printed(stage))
+    stage.wait(lambda: f"the line is taken: {printed(stage)}", lambda: "etcdctl watch" in printed(stage))
     stage.control(action="mode", mode="real-time")
     stage.part("run-deployment").click()
     stage.wait(
