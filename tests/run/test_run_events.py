@@ -74,6 +74,26 @@ def test_arrivals_map_sent_events_to_received_ones_and_back() -> None:
     assert arrivals.sent_of(3) is None and 10 <= len(arrivals) <= 12
 
 
+def test_an_arrival_is_kept_as_long_as_its_message(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("orrery.run.events.history.BACKGROUND_KEPT", 50)
+    kernel = Kernel(1)
+    history = EventHistory(kernel)
+
+    def exchange(*, quiet: bool) -> tuple[int, int]:
+        kernel.cause = Cause(0, 0)
+        sent = kernel.trace.emit(MessageSent(
+            message=1, target="b", protocol="api", kind="GET", part="request", call=0, quiet=quiet, body=None,
+            arrives_ns=0,
+        ))
+        kernel.cause = Cause(0, sent)
+        return sent, kernel.trace.emit(MessageReceived(source="b", message=1))
+
+    (sent, arrived), *beats = [exchange(quiet=number > 0) for number in range(200)]
+    assert history.arrival(sent) == (arrived, 0) and history.event(arrived).parent == sent
+    assert [history.arrival(beat) for beat, _ in beats[-50:]] == [(arrived, 0) for _, arrived in beats[-50:]]
+    assert history.arrival(beats[0][0]) is None
+
+
 def test_events_of_every_type_are_found_by_id(driver: RunViewer) -> None:
     kept = [event for event in driver.events if event.flow]
     for event in kept[:: max(1, len(kept) // 400)]:
@@ -206,7 +226,7 @@ def test_a_journal_holds_log_lines_since_boot_and_state_changes(driver: RunViewe
 
 def test_a_symptom_leads_to_its_fault_after_the_events_between_are_dropped(monkeypatch: pytest.MonkeyPatch) -> None:
     for module, bound, most in (
-        ("history", "FLOW_EVENTS_KEPT", 50), ("history", "BACKGROUND_KEPT", 50), ("history", "ARRIVALS_KEPT", 50),
+        ("history", "FLOW_EVENTS_KEPT", 50), ("history", "BACKGROUND_KEPT", 50),
         ("fault_origins", "NUMBERS_KEPT", 200),
     ):
         monkeypatch.setattr(f"orrery.run.events.{module}.{bound}", most)

@@ -3,9 +3,9 @@
 Events of flows, and others that are no heartbeats, are kept longest. Heartbeats and other background events are most of
 the trace and are dropped soon. The arrival of a message is kept as four integers, because its sending has the rest.
 
-The limits take about 50 MB (an event of a flow takes 980 bytes, but 120 once it is compressed, a background event 500,
-an arrival 32, an answer 130). This is enough for about twenty rounds of deploying, updating and deleting three
-replicas: an hour in class.
+The limits take about 40 MB (an event of a flow takes 980 bytes, but 120 once it is compressed, a background event 500,
+an arrival 32). This is enough for about twenty rounds of deploying, updating and deleting three replicas: an hour in
+class.
 """
 
 import heapq
@@ -45,15 +45,13 @@ from orrery.run.events.causes import API_REQUEST, OTHER, RECONCILED, role_in_cha
 from orrery.run.events.fault_origins import FaultOrigins
 from orrery.run.events.labels import label
 from orrery.run.events.message_layers import layers
-from orrery.run.events.ring import Arrivals, EventRing, received
+from orrery.run.events.ring import EventRing, received
 from orrery.run.events.titles import STAMP, title
 
 FLOW_EVENTS_KEPT = 75_000
 UNPACKED = 4_096  # of these; the others are compressed
 FEW_UNPACKED = 512  # in a student's branch: a class has many
 BACKGROUND_KEPT = 35_000
-ARRIVALS_KEPT = 320_000
-ANSWERS_KEPT = 40_000
 WRITERS_UNPACKED = 1_024  # the latest API requests and reports of controllers, which every write looks up
 MAX_CHAIN = 200
 # Events that accompany every step, and are no steps themselves.
@@ -75,9 +73,7 @@ class EventHistory:
         self._background = EventRing(BACKGROUND_KEPT)
         self.counts: Counter[str] = Counter()  # kept events by type, without heartbeats
         self._counted: deque[str] = deque()  # for each of `_flow_events`, its type in `counts` or ""
-        self._arrivals = Arrivals(ARRIVALS_KEPT)
         self._origins = FaultOrigins()
-        self._answers: OrderedDict[int, int] = OrderedDict()  # call: event of its answer
         self._writers: OrderedDict[int, TraceEvent] = OrderedDict()
         kernel.trace.subscribe(self._on_event)
 
@@ -93,11 +89,11 @@ class EventHistory:
 
     def event(self, number: int) -> TraceEvent | None:
         """The event of that number, if it is still kept."""
-        found = self._writers.get(number) if self._flow_events.link(number) is not None else None
+        found = self._writers.get(number) if self._flow_events.has(number) else None
         found = found or self._flow_events.get(number) or self._background.get(number)
         found = found or self._origins.faults.get(number)
         if found is None:
-            arrival = self._arrivals.sent_of(number)
+            arrival = self._sent_of(number)
             sent = self.event(arrival[0]) if arrival is not None else None
             if arrival is not None and isinstance(sent, MessageSent):
                 return received(number, arrival[1], sent)
@@ -110,7 +106,7 @@ class EventHistory:
     def all_of_flow(self, flow: int, after: int = 0) -> list[TraceEvent]:
         """All events of a flow after an event, in order, also arrivals and heartbeats."""
         found = list(self._flow_events.of_flow(flow, max(flow, after + 1)))
-        for number, time_ns, sent_as in self._arrivals.of_flow(flow, after):
+        for number, time_ns, sent_as in self._flow_events.arrivals.of_flow(flow, after):
             sent = self.event(sent_as)
             if isinstance(sent, MessageSent):
                 found.append(received(number, time_ns, sent))
@@ -145,7 +141,15 @@ class EventHistory:
 
     def arrival(self, sent: int) -> tuple[int, int] | None:
         """When the message that was sent by event `sent` arrived: (event, instant)."""
-        return self._arrivals.of(sent)
+        ring = self._flow_events if self._flow_events.has(sent) else self._background
+        return ring.arrivals.of(sent)
+
+    def _sent_of(self, arrival: int) -> tuple[int, int] | None:
+        return self._flow_events.arrivals.sent_of(arrival) or self._background.arrivals.sent_of(arrival)
+
+    def _answer_to(self, request: MessageSent) -> TraceEvent | None:
+        firsts = (next(ring.answers_to(request), 0) for ring in (self._flow_events, self._background))
+        return self.event(min(filter(None, firsts), default=0))
 
     def direct_effects(self, number: int) -> Iterator[TraceEvent]:
         """The events whose parent is this one, without arrivals."""
@@ -158,9 +162,9 @@ class EventHistory:
         if event is None:
             return None
         answer, latency_ns = None, None
-        if isinstance(event, MessageSent) and event.part in ("request", "stream"):
-            found = self.event(self._answers.get(event.call, 0))
-            if found is not None and found.id != event.id:
+        if isinstance(event, MessageSent) and event.call and event.part in ("request", "stream"):
+            found = self._answer_to(event)
+            if found is not None:
                 answer, latency_ns = self.brief(found), found.time_ns - event.time_ns
         causes, skipped = self._causes(event, near)
         return EventView(
@@ -191,7 +195,7 @@ class EventHistory:
         for _ in range(MAX_CHAIN):
             if not parent:
                 return
-            arrival = self._arrivals.sent_of(parent)
+            arrival = self._sent_of(parent)
             cause = arrival[0] if arrival is not None else parent
             link = self._link(cause)
             if link is None:
@@ -226,7 +230,7 @@ class EventHistory:
             number = pending.pop(0)
             effects = [effect for effect in self.direct_effects(number) if not isinstance(effect, _REMARKS)]
             found += [self.brief(effect) for effect in effects]
-            arrival = self._arrivals.of(number)
+            arrival = self.arrival(number)
             if arrival is not None:
                 pending.append(arrival[0])
         return sorted(found, key=lambda brief: brief.event)[:MAX_EFFECTS]
@@ -234,7 +238,8 @@ class EventHistory:
     def _on_event(self, event: TraceEvent) -> None:
         fault = self._origins.add(event)
         if type(event) is MessageReceived:
-            self._arrivals.add(event)
+            is_kept_long = event.flow or self._flow_events.has(event.parent)
+            (self._flow_events if is_kept_long else self._background).arrivals.add(event)
             return
         quiet, role = is_quiet(event), role_in_chain(event)
         if event.flow or not quiet:
@@ -249,10 +254,6 @@ class EventHistory:
                 self.counts[old] -= 1
         else:
             self._background.add(event, fault, role)
-        if type(event) is MessageSent and event.call and event.part in ("response", "error", "item"):
-            self._answers.setdefault(event.call, event.id)
-            if len(self._answers) > ANSWERS_KEPT:
-                self._answers.popitem(last=False)
 
 
 _number = attrgetter("id")

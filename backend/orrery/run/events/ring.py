@@ -12,11 +12,12 @@ from orrery.kernel.packed_list import CHUNK, PackedList
 DROPPED_CHUNKS = 4  # at a time, because it copies the arrays
 SEARCHED = 4_096  # integers at a time
 LOWEST_BYTE = 0 if sys.byteorder == "little" else 7
+_ANSWERS = ("response", "error", "item")
 
 
 class EventRing:
     """The last `most` events; all but the last `unpacked` are compressed to a tenth. Events before
-    `whole_from_ns` may be missing."""
+    `whole_from_ns` may be missing. `arrivals` is for the messages among them."""
 
     def __init__(self, most: int, unpacked: int | None = None) -> None:
         self.most = most
@@ -27,7 +28,11 @@ class EventRing:
         self._flows = array("q")
         self._faults = array("q")
         self._roles = array("b")
-        self._columns = (self.numbers, self._times_ns, self._parents, self._flows, self._faults, self._roles)
+        self._answered = array("q")  # the call that a message answers, or 0
+        self._columns = (
+            self.numbers, self._times_ns, self._parents, self._flows, self._faults, self._roles, self._answered
+        )
+        self.arrivals = Arrivals(most)
         self._gone = 0  # dropped events that are still at the front of the arrays
         self.whole_from_ns = 0
 
@@ -43,6 +48,7 @@ class EventRing:
         self._flows.append(event.flow)
         self._faults.append(fault)
         self._roles.append(role)
+        self._answered.append(event.call if type(event) is MessageSent and event.part in _ANSWERS else 0)
         self._events.append(event)
         if len(self.numbers) - self._gone <= self.most:
             return 0
@@ -63,6 +69,9 @@ class EventRing:
         at = bisect_left(self.numbers, number, self._gone)
         return self._events[at] if at < len(self.numbers) and self.numbers[at] == number else None
 
+    def has(self, number: int) -> bool:
+        return bool(self.numbers) and number <= self.numbers[-1] and self.link(number) is not None
+
     def link(self, number: int) -> tuple[int, int] | None:
         """The parent and the role of an event, without unpacking it; None if it is not kept."""
         at = bisect_left(self.numbers, number, self._gone)
@@ -81,6 +90,11 @@ class EventRing:
     def caused_by(self, number: int) -> Iterator[int]:
         """The numbers of the events whose parent is `number`, in order."""
         for at in _places(self._parents, number, bisect_right(self.numbers, number, self._gone)):
+            yield self.numbers[at]
+
+    def answers_to(self, request: MessageSent) -> Iterator[int]:
+        """The numbers of the messages that answer a request's call, in order."""
+        for at in _places(self._answered, request.call, bisect_right(self.numbers, request.id, self._gone)):
             yield self.numbers[at]
 
     def of_flow(self, flow: int, number: int) -> Iterator[TraceEvent]:
