@@ -148,3 +148,10 @@ def test_a_tracked_connection_is_kept_for_the_time_of_its_state(protocol: str, s
     if state:
         table.change(key, state, 0)
     assert [len(table.entries(seconds * SECOND + more_ns)) for more_ns in (-1, 0)] == [1, 0]
+
+
+def test_a_new_tracked_connection_displaces_the_expired_ones() -> None:
+    table, endpoint = Conntrack(), Endpoint("10.244.2.2", 53, "worker-2")
+    for second in range(100):
+        table.add(("UDP", "10.244.1.9", 40000 + second, "10.96.0.10", 53), endpoint, "default/dns", second * SECOND)
+    assert len(table.entries(0)) == 30, "asking about the past removes nothing"

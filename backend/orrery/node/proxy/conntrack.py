@@ -59,8 +59,10 @@ class Conntrack:
 
     def add(self, key: Key, endpoint: Endpoint, service: str, now_ns: int, masqueraded: str = "") -> None:
         self._entries.pop(key, None)
-        if len(self._entries) >= MAX_ENTRIES:
-            del self._entries[next(iter(self._entries))]
+        while (oldest := next(iter(self._entries.values()), None)) is not None:
+            if oldest.expires_ns > now_ns and len(self._entries) < MAX_ENTRIES:
+                break
+            del self._entries[oldest.key]
         state = "UDP" if key[0] == "UDP" else "SYN_SENT"
         expires_ns = now_ns + _TIMEOUTS_S[state] * SECOND
         self._entries[key] = Tracked(key, endpoint, service, state, expires_ns, masqueraded, began_ns=now_ns)
