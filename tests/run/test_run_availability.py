@@ -238,3 +238,16 @@ def test_a_new_service_that_waits_for_another_new_one_is_only_starting():
     )
     assert cluster.states() == {"lone": "failing b", "b": "down"}
     assert cluster.downtimes("lone") == [] and cluster.closing_line() == ""
+
+
+@pytest.mark.integration
+def test_healthy_services_are_looked_at_seldom_until_somebody_acts(monkeypatch):
+    cluster, looks = watched(shop=True), []
+    reach = cluster.simulation.projections.availability._reach
+    cluster.wait(40)
+    monkeypatch.setattr(reach, "forget", lambda keys, forget=reach.forget: (looks.extend(keys), forget(keys)))
+    cluster.wait(20)
+    calm = len(looks)
+    cluster.run("kubectl create configmap note")
+    cluster.wait(20)
+    assert 1 <= calm <= 2 and len(looks) - calm >= 15

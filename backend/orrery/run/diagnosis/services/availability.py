@@ -35,6 +35,8 @@ SETTLES_NS = 20 * MILLISECOND  # until the daemons on the nodes have heard of a 
 LOOK_NS = SECOND
 MOST_LOOKED_AT = 4  # Services in trouble at each look, beside one other
 REST_NS = 15 * MILLISECOND  # after a look, for each path that it has followed
+CALM_AFTER_NS = 30 * SECOND  # without an action, a change or a Service in trouble
+CALM_REST_NS = 10 * SECOND  # after a look, from then on
 ERRORS_APART_NS = 5 * SECOND  # failed requests that are nearer to each other belong together
 INSTALLS_NS = 60 * SECOND  # so long after its creation, a Service that waits for a new one has not failed
 _LASTING = ("closed", "closed-pod", "port-name", "no-port", "policy", "local-policy", "dns-policy", "errors", "circle")
@@ -67,7 +69,7 @@ class Availability:
         self._timed: dict[str, int] = {}  # when a server of a Service changes by itself
         self._postponed_ns: int | None = None
         self._has_new_causes = False
-        self._due_ns = self._look_ns = self._turn_ns = self._diagnosed = self._count = 0
+        self._due_ns = self._look_ns = self._turn_ns = self._calm_ns = self._diagnosed = self._count = 0
         self._over: OrderedDict[int, None] = OrderedDict()
         self.downtimes: dict[int, Downtime] = {}
         self.listeners: list[Callable[[Downtime], object]] = []
@@ -100,6 +102,7 @@ class Availability:
 
     def _reach_changed(self, goes_on: bool) -> None:
         now_ns = self._cluster.kernel.now_ns
+        self._calm_ns = now_ns + CALM_AFTER_NS
         if not goes_on:
             self._update(now_ns)
         elif self._postponed_ns is None:
@@ -107,6 +110,7 @@ class Availability:
 
     def _flow_started(self, event: FlowStarted) -> None:
         """A fault or a repair may change the causes, even if it changes no state."""
+        self._calm_ns = event.time_ns + CALM_AFTER_NS
         if event.kind == "fault":
             self._reach_changed(goes_on=True)
             self._has_new_causes = True
@@ -141,7 +145,8 @@ class Availability:
 
     def _next_in_turn(self, now_ns: int) -> list[str]:
         """One Service, and a few whose trouble may end without an event. A large one has to wait longer."""
-        if now_ns < self._turn_ns:
+        is_calm = now_ns >= self._calm_ns and not self._troubled
+        if now_ns < self._turn_ns + (CALM_REST_NS if is_calm else 0):
             return []
         services = self._reach.services
         unsure = [key for key in self._histories if key in self._troubled and services[key].may_recover_unnoticed()]
