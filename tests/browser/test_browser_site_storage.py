@@ -7,7 +7,8 @@ from site_visits import visitor
 
 pytestmark = pytest.mark.integration
 
-EXERCISE = "#/exercise/run-this-pod"
+NAME = "crash-loop"  # the shared site keeps its attempts, and these tests leave theirs paused
+EXERCISE = f"#/exercise/{NAME}"
 SAFARI = (
     "Mozilla/5.0 (iPhone; CPU iPhone OS 18_5 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.5 "
     "Mobile/15E148 Safari/604.1"
@@ -27,7 +28,7 @@ def test_safari_is_told_of_the_seven_days_in_an_exercise(chromium, site, site_ad
     stage.page.goto(f"{site_address}{EXERCISE}")
     stage.part("task").wait_for()
     stage.expect(lambda: "seven days" in stage.shown("site-unsaved"))
-    assert "run-this-pod" in json.dumps(handed_in(stage.page, stage.page))
+    assert NAME in json.dumps(handed_in(stage.page, stage.page))
     assert stage.errors == []
 
 
@@ -39,7 +40,7 @@ def test_an_embedded_exercise_says_that_a_reload_loses_it(chromium, site, site_a
     frame.get_by_test_id("site-start").click()
     frame.get_by_test_id("task").wait_for()
     frame.get_by_test_id("site-unsaved").filter(has_text="lost when you reload").wait_for()
-    assert "run-this-pod" in json.dumps(handed_in(stage.page, frame))
+    assert NAME in json.dumps(handed_in(stage.page, frame))
     assert stage.errors == []
 
 
