@@ -53,12 +53,14 @@ def from_scratch(run):
 
 
 def ways(run):
-    """Returns how each node reaches each Service."""
+    """Returns how each node and each of its Pods reaches each Service."""
     reach = run.projections.availability._reach
     forecast = Forecast(run.cluster.pods, reach.forecast._daemons)
+    pods = [each for each in run.store.records.values() if each.type == "pod" and each.namespace == "shop"]
     return [
-        forecast.through_service(ForecastClient(name, str(node.pods[-2]), SECOND), to)
+        forecast.through_service(ForecastClient(name, ip, SECOND), to)
         for name, node in run.cluster.pods.nodes.items()
+        for ip in (str(node.pods[-2]), *(pod.ip for pod in pods if pod.node == name and pod.ip))
         for service in reach.services.values()
         for port in service.document["spec"]["ports"]
         for to in [Destination(service.cluster_ip, port["port"], port["protocol"])]
@@ -103,6 +105,22 @@ def test_after_each_single_fault_of_a_healthy_control_plane():
         cluster.fault("heal-all", 0)
         play_and_compare(cluster.simulation, 20)
     assert {"link", "outage"} <= seen
+
+
+def test_with_policies_for_both_directions_and_a_network_plugin_that_hangs():
+    cluster = demo()
+    cluster.simulation.actions.apply([
+        {
+            "apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
+            "metadata": {"name": app, "namespace": "shop"},
+            "spec": {"podSelector": {"matchLabels": {"app": app}}, "policyTypes": [direction]},
+        }
+        for app, direction in (("cart", "Ingress"), ("frontend", "Egress"))
+    ])
+    play_and_compare(cluster.simulation, 5)
+    cluster.fault("hang-process", 0, component=f"{cluster.node_of('api')}/kindnetd")
+    play_and_compare(cluster.simulation, 3)
+    assert {each.kind for way in ways(cluster.simulation) for each in way.obstacles} == {"policy", "process"}
 
 
 def test_while_a_container_ends_without_its_runtime_and_the_control_plane_fails():

@@ -22,6 +22,7 @@ from orrery.node.policies.rules import (
     PolicyDecision,
     PolicyPeer,
     decide,
+    isolates,
     parse_policy,
 )
 
@@ -74,8 +75,13 @@ class Kindnetd:
         self._namespaces.start()
         await self.process.event().wait()
 
+    def isolates(self, direction: Direction, ip: str) -> bool:
+        return isolates(self._policies.values(), direction, self._peer(ip))
+
     def decide(self, direction: Direction, flow: NewConnection) -> PolicyDecision | None:
         """None: no policy isolates the Pod."""
+        if not any(direction in each.rules for each in self._policies.values()):
+            return None
         return decide(self._policies.values(), direction, flow, self._peer(flow.source), self._peer(flow.target))
 
     def _changed(self, obj: Object) -> None:

@@ -143,6 +143,11 @@ def parse_policy(obj: Object) -> IsolationPolicy:
     return IsolationPolicy(key_of(obj), namespace_of(obj), from_object(spec.get("podSelector") or {}), rules)
 
 
+def isolates(policies: Iterable[IsolationPolicy], direction: Direction, own: PolicyPeer) -> bool:
+    """Whether any policy decides about this Pod's connections in a direction."""
+    return own.pod is not None and any(direction in each.rules and each.selects(own.pod) for each in policies)
+
+
 def decide(
     policies: Iterable[IsolationPolicy], direction: Direction, flow: NewConnection, source: PolicyPeer,
     target: PolicyPeer,

@@ -105,9 +105,10 @@ class Daemons:
         """At least those for this address."""
         return node.netfilter_for(ip).table
 
-    def may_filter(self) -> bool:
-        """Whether the network plugin of any node is asked about new connections."""
-        return any(node.plugin is not None and node.plugin.decides for node in self._network.nodes.values())
+    def may_filter(self, host: Host, direction: Direction, ip: str) -> bool:
+        """Whether a node's network plugin may stop new connections from or to one of its addresses."""
+        plugin = self._network.deciding_plugin(host)
+        return plugin is not None and (plugin.process.state == "hung" or plugin.isolates(direction, ip))
 
     def hung_plugin(self, host: Host) -> str:
         """The name of the process in whose queue new connections wait; "" if they do not."""
@@ -153,7 +154,7 @@ class Forecast:
 
         endpoints = possible.jumps, to.protocol
         open_way = self.shared(client, endpoints, lambda: self._open_way(node.host, *endpoints))
-        if open_way is None:
+        if open_way is None or self._daemons.may_filter(node.host, "Egress", source):
             return joined([way_to(jump) for jump in possible.jumps])
         if not (troubled := node.host.kernel.network.faulty_peers(client.node)):
             return open_way
@@ -163,11 +164,12 @@ class Forecast:
     def _open_way(self, here: Host, jumps: tuple[Jump | None, ...], protocol: str) -> Way | None:
         """Returns the way to these endpoints that all clients with healthy links share, so that a large Service is not
         followed once for each node. None: policies or missing routes make it depend on the client."""
-        if self._daemons.may_filter() or not self.network.has_all_routes:
+        if not self.network.has_all_routes:
             return None
         targets = []
         for endpoint in (jump.endpoint for jump in jumps if jump is not None):
-            if (there := self.network.host_of(endpoint.ip, here)) is None:
+            there = self.network.host_of(endpoint.ip, here)
+            if there is None or self._daemons.may_filter(there, "Ingress", endpoint.ip):
                 return None
             targets.append(Target(endpoint.ip, endpoint.port, protocol, there.name))
         return Way((*targets,))

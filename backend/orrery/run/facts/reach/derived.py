@@ -15,6 +15,7 @@ from orrery.node.policies.rules import (
     PolicyDecision,
     PolicyPeer,
     decide,
+    isolates,
     parse_policy,
 )
 from orrery.node.proxy.proxy import ZONE
@@ -55,8 +56,8 @@ class DerivedDaemons(Daemons):
         built = self._built.setdefault(ip, {})
         return build_rules([service.document], self._slices_of(key), name, zone, family_of(ip), built)
 
-    def may_filter(self) -> bool:
-        return bool(self._policies)
+    def may_filter(self, host: Host, direction: Direction, ip: str) -> bool:
+        return bool(self._policies) and isolates(self._policies.values(), direction, self._peer(ip))
 
     def hung_plugin(self, host: Host) -> str:
         return ""
