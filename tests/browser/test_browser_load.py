@@ -4,6 +4,7 @@ import asyncio
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from browser_stage import point_at
 from playwright.sync_api import expect
 from starlette.responses import HTMLResponse
 
@@ -55,3 +56,6 @@ def test_the_page_says_that_the_machine_cannot_keep_up_and_pause_still_works(sta
     stage.part("play-pause").click()
     stage.show_pause()
     stage.expect(lambda: not stage.part("overloaded").count())
+    stage.part("play-pause").click()
+    stage.page.keyboard.press("p")
+    stage.expect(lambda: point_at(stage.part("present-controls")) and stage.part("overloaded").is_visible())

@@ -9,6 +9,7 @@
   import { attempt } from '../actions/actions';
   import { fork } from '../actions/branches';
   import { hasLanes, lanes } from './availability/shown.svelte';
+  import Overloaded from './Overloaded.svelte';
   import Speed from './Speed.svelte';
   import TimeBar from './TimeBar.svelte';
   import Transport from './Transport.svelte';
@@ -64,7 +65,7 @@
       {:else if store.pace.waiting_requests > 0 && store.pace.paused}
         <span class="waiting clip text-amber weight-600" title={t('clock.waiting', { count: store.pace.waiting_requests })}>{t('clock.waiting', { count: store.pace.waiting_requests })}</span>
       {:else if mostRate != null}
-        <span class="clip text-amber weight-600" title={t('clock.overloadedHint')} data-testid="overloaded">{t('clock.overloaded', { rate: rateText(mostRate) })}</span>
+        <Overloaded rate={mostRate} />
       {:else}
         <span class="rate text-ink weight-650" data-testid="rate">{rate < 1e-4 ? t('speed.still') : t('speed.rate', { rate: rateText(rate) })}</span>
       {/if}

@@ -11,6 +11,7 @@
   import { drawer } from '../state/drawer.svelte';
   import { COMMANDS } from './commands';
   import LanguageButton from '../parts/LanguageButton.svelte';
+  import Overloaded from './Overloaded.svelte';
   import PictureSwitch from './PictureSwitch.svelte';
   import { presentation } from '../settings/presentation.svelte';
   import { toolsAreInStrip } from './presenterTools';
@@ -43,6 +44,7 @@
     <LanguageButton />
     <button class="button" title={t('present.leave')} data-testid="present-leave" onclick={() => presentation.set(false)}><Icon name="cross" size={1} /><span class:sr={isInStrip}>{t('present.leave')}</span></button>
   </div>
+  {#if !store.pace.paused && store.pace.most_rate != null}<p class="slow absolute pad-4-8 on-bar border rounded"><Overloaded rate={store.pace.most_rate} /></p>{/if}
 {/if}
 
 <style>
@@ -64,6 +66,11 @@
   .in-strip :global(.switch > .button) {
     min-width: 2.4rem;
     padding-inline: var(--space-6);
+  }
+
+  .slow {
+    z-index: 20;
+    inset: auto var(--space-4) var(--space-4) auto;
   }
 
   .button[hidden] {
