@@ -3,8 +3,7 @@
 Each release runs in a process of its own. They take turns with short pieces of the same work, so that a busy machine
 slows both alike. The result is the median ratio of these pairs; above 1, today's code is faster.
 
-The first release has no `orrery check`, so `--check` compares that command with an early version of it instead.
-`--server` compares whole servers with the latest release.
+`--check` compares `orrery check` with the latest release instead, and `--server` compares whole servers with it.
 """
 
 import argparse
@@ -21,7 +20,6 @@ from server_cost import PARTS, USUAL, compare_servers
 
 ROOT = Path(__file__).resolve().parents[2]
 RELEASE = "ee7eefa"
-EARLY_CHECK = "30ceabfc"
 LATEST = "a8eaa7a9"
 WORKLOADS = Path(__file__).with_name("release_workloads.py")
 PAIRS = {
@@ -96,7 +94,7 @@ def main() -> None:
         compare_servers(ROOT / "backend", before, options.server or USUAL)
         return
     if options.check is not None:
-        compare_checks(ROOT / "backend", source_at(EARLY_CHECK), options.check)
+        compare_checks(ROOT / "backend", source_at(LATEST), options.check)
         return
     chosen = options.workloads or list(PAIRS)
     if unknown := [name for name in chosen if name not in PAIRS]:
