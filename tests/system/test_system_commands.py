@@ -18,7 +18,7 @@ from orrery.cli.options import read_config
 from orrery.machinery.encoding.text import read_text
 from orrery.machinery.portable import utc_time
 from orrery.run.script import read_script
-from orrery.server.web import pki, server
+from orrery.server.web import kubernetes_port, pki
 from orrery.server.web.api import checks
 from orrery.server.web.page_files import PageFiles
 from orrery.system import browsers, console, features
@@ -132,7 +132,7 @@ def test_a_paused_console_neither_stops_the_server_nor_loses_lines():
 
 def test_a_computer_may_have_a_korean_name(tmp_path, monkeypatch):
     monkeypatch.setattr("socket.gethostname", lambda: "강의실-PC")
-    assert pki.credentials(tmp_path, server._certificate_names(server.ServerOptions())).certificate_file.exists()
+    assert pki.credentials(tmp_path, kubernetes_port.certificate_names("127.0.0.1", ())).certificate_file.exists()
 
 
 def test_scripts_keep_their_media_type_whatever_the_registry_says(tmp_path, monkeypatch):

@@ -74,7 +74,7 @@ def test_a_new_certificate_keeps_the_names_that_kubeconfigs_already_contain(tmp_
 def test_the_running_server_uses_a_certificate_with_the_clients_address(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    from orrery.server.web.server import ServerCertificate
+    from orrery.server.web.kubernetes_port import ServerCertificate
 
     monkeypatch.setenv("ORRERY_STATE", str(tmp_path))
     loaded: list[tuple[Path, Path]] = []

@@ -3,14 +3,11 @@
 import asyncio
 import logging
 import signal
-import socket
 import tempfile
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-
-import uvicorn
 
 from orrery.cluster import ClusterConfig
 from orrery.run.documents import RunDocument
@@ -27,29 +24,25 @@ from orrery.server.classroom.students.browsers import BrowserAttempts
 from orrery.server.classroom.students.exercise_service import ExerciseService
 from orrery.server.classroom.students.settling import AttemptSettler
 from orrery.server.classroom.teaching import ClassroomFile
-from orrery.server.web.access.hosts import EVERY_ADDRESS, LOOPBACK_NAMES, HostNames
+from orrery.server.web.access.hosts import HostNames
 from orrery.server.web.access.people import People
 from orrery.server.web.access.public_url import PublicUrl
 from orrery.server.web.app import create_api
-from orrery.server.web.client_certificates import CertificateProtocol, accept_certificates
-from orrery.server.web.entrance import Entrance, PlainServer, WaitingApp, started
+from orrery.server.web.entrance import Entrance, WaitingApp, started
 from orrery.server.web.etcd.servers import EtcdServers
 from orrery.server.web.gateway import Gateway
 from orrery.server.web.kubeconfig import kubeconfig, person_name
+from orrery.server.web.kubernetes_port import ServerCertificate, certificate_names, kubernetes_server
 from orrery.server.web.openapi import add_openapi
 from orrery.server.web.page import add_page
-from orrery.server.web.pki import Credentials, credentials, person_certificate, state_folder
+from orrery.server.web.pki import person_certificate, state_folder
 from orrery.server.web.starting_page import StartingPage
-from orrery.server.web.streams.protocol import StreamProtocol
 from orrery.server.web.unsaved import UnsavedChanges
 from orrery.server.web.worker_files import WorkerFiles
 from orrery.system.files import remove_folder
 from orrery.system.processes import known_signals
 from orrery.teaching.lessons.format import Lesson
 
-CLUSTER_NAMES = ("kubernetes", "kubernetes.default", "kubernetes.default.svc")
-MAX_STREAM = 1 << 20  # bytes of one frame of `kubectl exec` and `port-forward`
-STREAM_PONG_S = 60.0  # kubectl does not answer while its output waits, for example for `less`
 CANCELLED_AT_EXIT = "timeout graceful shutdown exceeded"
 
 
@@ -105,7 +98,7 @@ async def serve(
                          options.checkpoint_memory, processes or RunProcesses(options.first_process),
                          options.run_memory, demo=options.demo, opening=options.opening)
     hosts = HostNames(options.host, options.allowed_hosts, options.public_url)
-    certificate = ServerCertificate(_certificate_names(options))
+    certificate = ServerCertificate(certificate_names(options.host, options.allowed_hosts))
     secrets = certificate.credentials
 
     def owner_of(branch: str) -> str:
@@ -138,7 +131,7 @@ async def serve(
         trusts_clusters=not options.is_class,
     )
     kube_app = WaitingApp()
-    kube = _kubernetes_server(kube_app, certificate)
+    kube = kubernetes_server(kube_app, certificate)
     servers = (entrance.server, kube)
     serving = [entrance.serving, asyncio.ensure_future(kube.serve(entrance.kube_sockets))]
     etcd = EtcdServers(
@@ -197,40 +190,3 @@ async def serve(
             await asyncio.to_thread(remove_folder, temporary)  # meanwhile, the runs exit and close their files
         for name, handler in handlers.items():
             signal.signal(name, handler)
-
-
-def _kubernetes_server(app: WaitingApp, certificate: "ServerCertificate") -> PlainServer:
-    return PlainServer(certificate.used_by(uvicorn.Config(
-        app, http=CertificateProtocol, interface="asgi3",
-        log_level="warning", access_log=False, lifespan="off", ws=StreamProtocol, ws_max_size=MAX_STREAM,
-        ws_per_message_deflate=False, ws_ping_timeout=STREAM_PONG_S,
-        ssl_certfile=certificate.credentials.certificate_file, ssl_keyfile=certificate.credentials.key_file,
-        timeout_graceful_shutdown=1, ssl_context_factory=accept_certificates,
-    )))
-
-
-class ServerCertificate:
-    """The certificate of the Kubernetes port. It is renewed when a client needs another name in it."""
-
-    def __init__(self, names: list[str]) -> None:
-        self._names = names
-        self._config: uvicorn.Config | None = None
-        self.credentials: Credentials = credentials(state_folder(), names)
-
-    def used_by(self, config: uvicorn.Config) -> uvicorn.Config:
-        self._config = config
-        return config
-
-    def cover(self, name: str) -> None:
-        if name in self._names:
-            return
-        self._names = [*self._names, name]
-        made = credentials(state_folder(), self._names)
-        if self._config is not None and self._config.ssl is not None:
-            self._config.ssl.load_cert_chain(made.certificate_file, made.key_file)  # for connections from now on
-
-
-def _certificate_names(options: ServerOptions) -> list[str]:
-    """Returns this server's names. A certificate cannot contain a computer's name if that is in Hangul."""
-    named = (*LOOPBACK_NAMES, *CLUSTER_NAMES, options.host, socket.gethostname(), *options.allowed_hosts)
-    return [name for name in dict.fromkeys(named) if name.isascii() and name not in ("", *EVERY_ADDRESS)]
