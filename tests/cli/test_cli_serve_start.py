@@ -3,11 +3,13 @@
 import asyncio
 import socket
 import ssl
-from contextlib import suppress
+import sys
+from contextlib import closing, suppress
 from pathlib import Path
 
 import pytest
-from live_server import SMALL_CLUSTER
+from live_server import SMALL_CLUSTER, LiveServer
+from waiting import until
 
 from orrery.bench.ports import free_port
 from orrery.cluster import load
@@ -16,6 +18,11 @@ from orrery.server.web.server import ServerOptions, serve
 from orrery.server.web.starting_page import StartingPage
 
 pytestmark = pytest.mark.integration
+
+BROWSER = """import sys, urllib.request
+with open(sys.argv[0] + ".log", "a") as log:
+    print(sys.argv[1], urllib.request.urlopen(sys.argv[1]).status, file=log)
+"""
 
 
 async def get(port, path, tls=None):
@@ -57,6 +64,17 @@ def test_early_requests_at_all_ports_are_answered_once_the_cluster_is_ready(tmp_
 
     config = load(Path(SMALL_CLUSTER.partition("=")[2]))
     asyncio.run(start())
+
+
+def test_the_page_answers_when_the_browser_is_opened(tmp_path, monkeypatch):
+    browser, log = tmp_path / "browser", tmp_path / "browser.log"
+    browser.write_text(f"#!{sys.executable}\n{BROWSER}")
+    browser.chmod(0o755)
+    monkeypatch.setenv("BROWSER", str(browser))
+    monkeypatch.setenv("DISPLAY", ":0")
+    with closing(LiveServer(tmp_path, "--no-data", "--open", SMALL_CLUSTER)) as server:
+        until(lambda: log.exists() and log.read_text(), "the browser has its answer")
+    assert log.read_text() == f"{server.address} 200\n"
 
 
 @pytest.mark.parametrize(("kind", "answer"), [("http", {"status": 503}), ("websocket", {"type": "websocket.close"})])
