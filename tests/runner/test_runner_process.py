@@ -1,6 +1,7 @@
 """A run's process writes each input to the disk before anything that follows from it leaves."""
 
 import shutil
+from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
@@ -73,6 +74,20 @@ def test_no_answer_leaves_before_its_input_is_on_the_disk(tmp_path: Path) -> Non
     process.connect(pipe)
     process.serve(pipe)
     assert pipe.answered == FAULTS and len(folder.document().inputs) == FAULTS
+
+
+def test_a_run_names_its_etcd_members_before_it_says_that_it_is_open(tmp_path: Path) -> None:
+    folder = RunFolder(tmp_path / "run")
+    folder.create(new_run(7, parse(SMALL), 0))
+    pipe: Any = SlowPipe(folder)
+    sent = []
+    pipe.send = sent.append
+    process = RunProcess(is_alone=False)
+    process.connect(pipe)
+    process.take_turn(pipe.receive(0))
+    process.end()
+    before = takewhile(lambda message: message[0] != Kind.END, Messages().feed(b"".join(sent)))
+    assert [message[-1][2] for message in before if "state" in message] == [[["cp-1", True]]]
 
 
 def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback(

@@ -199,6 +199,7 @@ class RunProcess:
             begin_with_shop(run)
         result = opening.finish()
         journal.flush()
+        playing.tell_state()  # the server opens etcd's ports by it
         playing.tell_attempt()
         opening.call.end(result)
 
