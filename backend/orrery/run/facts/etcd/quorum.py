@@ -56,6 +56,8 @@ class Quorum:
         return dict.fromkeys(kinds, self._changed)
 
     def _changed(self, event: TraceEvent) -> None:
+        if ":" in event.source:  # a command in a container
+            return
         if host_of(event.source) in self._etcd.hosts or isinstance(event, LinkChanged):
             self._known = []
             self._store.touch(event.time_ns, "quorum", self.now)

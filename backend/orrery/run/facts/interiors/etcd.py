@@ -1,6 +1,6 @@
 """Inside an etcd member: its keys by prefix, last writes, leases and watches. Its log is in the Raft record."""
 
-from collections import deque
+from collections import defaultdict, deque
 from dataclasses import dataclass, field
 from typing import Literal
 
@@ -63,7 +63,7 @@ class EtcdMembers(InteriorProjection):
 
     def __init__(self, store: RecordStore) -> None:
         super().__init__(store)
-        self._members: dict[str, _StoreState] = {}
+        self._members = defaultdict[str, _StoreState](_StoreState)
 
     def handlers(self) -> Handlers:
         return {
@@ -77,17 +77,14 @@ class EtcdMembers(InteriorProjection):
         }
 
     def exited(self, event: ProcessExited) -> None:
-        member = self._member(event.source)
+        member = self._members[event.source]
         member.watches.clear()
         self._touch_clients(event.time_ns, event.source)
-
-    def _member(self, component: str) -> _StoreState:
-        return self._members.setdefault(component, _StoreState())
 
     # -- keys
 
     def _applied(self, event: EtcdApplied) -> None:
-        member = self._member(event.source)
+        member = self._members[event.source]
         member.revision = event.revision
         touched: dict[str, None] = {}
         for key, _, _, version in event.puts:
@@ -115,25 +112,25 @@ class EtcdMembers(InteriorProjection):
             member.writes.appendleft(view)
 
     def _compacted(self, event: EtcdCompacted) -> None:
-        self._member(event.source).compacted = event.revision
+        self._members[event.source].compacted = event.revision
         self._touch_store(event.time_ns, event.source)
 
     def _alarm_changed(self, event: EtcdAlarm) -> None:
-        member = self._member(event.source)
+        member = self._members[event.source]
         alarm = AlarmView(alarm=event.alarm, member=event.of)
         others = tuple(each for each in member.alarms if each != alarm)
         member.alarms = (*others, alarm) if event.raised else others
         self._touch_store(event.time_ns, event.source)
 
     def _restored(self, event: EtcdRestored) -> None:
-        self._member(event.source).alarms = ()
+        self._members[event.source].alarms = ()
         self._replace(event, [key for key, *_ in event.puts])
 
     def _installed(self, event: RaftSnapshotInstalled) -> None:
         self._replace(event, event.keys)
 
     def _replace(self, event: RaftSnapshotInstalled | EtcdRestored, keys: list[str]) -> None:
-        member = self._member(event.source)
+        member = self._members[event.source]
         prefixes = dict.fromkeys(member.counts)
         member.revision, member.keys, member.counts = event.revision, {}, {}
         for key in keys:
@@ -149,7 +146,7 @@ class EtcdMembers(InteriorProjection):
         self._touch_clients(event.time_ns, event.source)
 
     def _touch_keys(self, t_ns: int, component: str, prefix: str) -> None:
-        member = self._member(component)
+        member = self._members[component]
 
         def make() -> KeysPart | None:
             counts = member.counts.get(prefix)
@@ -158,7 +155,7 @@ class EtcdMembers(InteriorProjection):
         self._touch(t_ns, component, f"keys{prefix}", make)
 
     def _touch_store(self, t_ns: int, component: str) -> None:
-        member = self._member(component)
+        member = self._members[component]
         self._touch(t_ns, component, "store", lambda: StorePart(
             revision=member.revision, compacted=member.compacted, keys=len(member.keys), alarms=member.alarms
         ))
@@ -166,7 +163,7 @@ class EtcdMembers(InteriorProjection):
     # -- leases and watches
 
     def _lease_changed(self, event: LeaseChanged) -> None:
-        leases = self._member(event.source).leases
+        leases = self._members[event.source].leases
         if event.change == "granted":
             leases[event.lease] = LeaseView(lease=event.lease, ttl_s=event.ttl_s, granted_ns=event.time_ns)
         else:
@@ -174,7 +171,7 @@ class EtcdMembers(InteriorProjection):
         self._touch_clients(event.time_ns, event.source)
 
     def _watch_changed(self, event: EtcdWatchChanged) -> None:
-        watches = self._member(event.source).watches
+        watches = self._members[event.source].watches
         if event.open:
             watches[event.call] = EtcdWatchView(peer=event.peer, key=event.key, open_ns=event.time_ns)
         else:
@@ -182,7 +179,7 @@ class EtcdMembers(InteriorProjection):
         self._touch_clients(event.time_ns, event.source)
 
     def _touch_clients(self, t_ns: int, component: str) -> None:
-        member = self._member(component)
+        member = self._members[component]
         self._touch(t_ns, component, "clients", lambda: EtcdClientsPart(
             leases=tuple([*member.leases.values()][-LEASES_SHOWN:]),
             watches=tuple([*member.watches.values()][-WATCHES_SHOWN:]),
