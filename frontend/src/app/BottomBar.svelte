@@ -61,7 +61,11 @@
         <button data-need="branch" class="here touch aligned text-brass weight-600 gap-4 rounded-card" title={t('branch.hereHint')} disabled={forking} onclick={branchHere} data-testid="branch-here"><Icon name="branch" size={1} />{t('branch.here')}</button>
       {:else if store.isBehind}
         <button class="live touch weight-650 rounded-card on-brass" title={t('animation.behindHint')} onclick={() => store.backToLive()} data-testid="catch-up">{t('clock.live')}</button>
-        <span class="clip text-brass weight-600 no-phone" data-testid="behind">{t('animation.behind', { time: secondsText(Math.max(1, Math.floor(store.endNs / 1e9) - store.second) * 1e9) })}</span>
+        {#if mostRate != null}
+          <Overloaded rate={mostRate} />
+        {:else}
+          <span class="clip text-brass weight-600 no-phone" data-testid="behind">{t('animation.behind', { time: secondsText(Math.max(1, Math.floor(store.endNs / 1e9) - store.second) * 1e9) })}</span>
+        {/if}
       {:else if store.pace.waiting_requests > 0 && store.pace.paused}
         <span class="waiting clip text-amber weight-600" title={t('clock.waiting', { count: store.pace.waiting_requests })}>{t('clock.waiting', { count: store.pace.waiting_requests })}</span>
       {:else if mostRate != null}
