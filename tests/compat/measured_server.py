@@ -34,10 +34,10 @@ def wait_for(condition, what):
 class OpenPage(threading.Thread):
     """Stands in for a visible Overview. `longest_gap_s` is the longest time in which its clock has not moved."""
 
-    def __init__(self, port):
+    def __init__(self, socket):
         super().__init__(daemon=True)
         self.records, self.seq, self.now_ns, self.longest_gap_s, self._moved_s = {}, -1, 0, 0.0, time.monotonic()
-        self._socket = connect(f"ws://127.0.0.1:{port}/ws", max_size=None, open_timeout=PATIENCE_S, ping_interval=None)
+        self._socket = socket
         self._socket.send('{"type": "hello"}')
         self._socket.send('{"type": "seen", "seen": true, "animates": true}')
         self.start()
@@ -72,8 +72,14 @@ class MeasuredServer:
         self._process, self._port = process, port
         wait_for(self._has_page, "the first page")
         self.first_page_s = time.monotonic() - begin_s
-        self.page = OpenPage(port)
-        wait_for(self.page.has_shop, "the shop")
+
+    @contextmanager
+    def with_page(self):
+        address = f"ws://127.0.0.1:{self._port}/ws"
+        with connect(address, max_size=None, open_timeout=PATIENCE_S, ping_interval=None) as socket:
+            self.page = OpenPage(socket)
+            wait_for(self.page.has_shop, "the shop")
+            yield self
 
     def _has_page(self):
         if self._process.poll() is not None:
@@ -140,6 +146,7 @@ def demo_server(source: Path, workers: int = 4) -> Iterator[MeasuredServer]:
             command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
         ) as process:
             try:
-                yield MeasuredServer(process, port, begin_s)
+                with MeasuredServer(process, port, begin_s).with_page() as server:
+                    yield server
             finally:
                 process.terminate()
