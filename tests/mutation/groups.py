@@ -9,8 +9,8 @@ CACHE = ROOT / "build" / "mutation"
 
 
 class Group(NamedTuple):
-    """`seed`: that of the figure in docs/benchmarks.md. `chaos`: by a mutant's folder, a profile of `orrery chaos` and
-    the number of its seeds."""
+    """`seed`: that of the figure in docs/reference/accuracy.md. `chaos`: by a mutant's folder, a profile of
+    `orrery chaos` and the number of its seeds."""
 
     targets: tuple[Path, ...]
     tests: tuple[Path, ...]
