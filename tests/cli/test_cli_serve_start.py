@@ -1,15 +1,19 @@
 """While `orrery serve` starts, its page shows how far it has come, and everything else waits."""
 
 import asyncio
+import os
+import signal
 import socket
 import ssl
+import subprocess
 import sys
 from contextlib import closing, suppress
 from pathlib import Path
+from urllib.request import urlopen
 
 import pytest
 from live_server import SMALL_CLUSTER, LiveServer
-from waiting import until
+from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
 from orrery.cluster import load
@@ -75,6 +79,28 @@ def test_the_page_answers_when_the_browser_is_opened(tmp_path, monkeypatch):
     with closing(LiveServer(tmp_path, "--no-data", "--open", SMALL_CLUSTER)) as server:
         until(lambda: log.exists() and log.read_text(), "the browser has its answer")
     assert log.read_text() == f"{server.address} 200\n"
+
+
+@pytest.mark.parametrize("name", ["SIGINT", "SIGTERM"])
+def test_a_signal_during_the_start_ends_all_processes_quietly(tmp_path, monkeypatch, name):
+    monkeypatch.setenv("ORRERY_STATE", str(tmp_path))
+    port = free_port()
+    command = [
+        sys.executable, "-m", "orrery.cli", "serve", "--no-data", SMALL_CLUSTER, "--port", str(port), "--kube-port",
+        str(free_port()), "--etcd-ports", "off",
+    ]
+
+    def has_page():
+        with suppress(OSError), urlopen(f"http://127.0.0.1:{port}/", timeout=HANG_S):
+            return True
+
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True, start_new_session=True) as server:
+        try:
+            until(has_page, "the starting page answers")
+        finally:
+            os.killpg(server.pid, signal.Signals[name])
+        errors = server.communicate(timeout=HANG_S)[1]
+    assert server.returncode == 0 and "Traceback" not in errors, errors
 
 
 @pytest.mark.parametrize(("kind", "answer"), [("http", {"status": 503}), ("websocket", {"type": "websocket.close"})])

@@ -281,8 +281,6 @@ def _can_fork() -> bool:
 
 def main(address: LocalAddress, key: str) -> None:
     """Serves runs until the connection closes."""
-    # The program at the other end gets the same signal and decides what happens.
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
     logging.basicConfig(format="%(levelname)s: %(message)s")
     warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)
     collect_rarely()

@@ -4,7 +4,7 @@ import os
 import signal
 import subprocess
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from typing import Any, NamedTuple
 
@@ -93,6 +93,18 @@ def lower_priority(niceness: int) -> None:
         psutil.Process().nice(psutil.BELOW_NORMAL_PRIORITY_CLASS)
     elif hasattr(os, "nice"):  # Pyodide has none
         os.nice(niceness)
+
+
+def handle_stop_signals(stop: Callable[[], object]) -> Callable[[], None]:
+    """Calls `stop` at Ctrl-C or a request to terminate. Returns a function that restores the earlier handlers."""
+    stop_signals = known_signals("SIGINT", "SIGTERM", "SIGBREAK")
+    earlier = {number: signal.signal(number, lambda *_: stop()) for number in stop_signals}
+
+    def restore() -> None:
+        for number, handler in earlier.items():
+            signal.signal(number, handler)
+
+    return restore
 
 
 def known_signals(*names: str) -> list[signal.Signals]:

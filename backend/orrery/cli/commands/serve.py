@@ -35,6 +35,7 @@ from orrery.system.background_output import output_in_background
 from orrery.system.browsers import open_in_browser
 from orrery.system.features import require_unix
 from orrery.system.limits import allow_open_files
+from orrery.system.processes import handle_stop_signals
 from orrery.system.sockets import check_free, new_event_loop
 
 if TYPE_CHECKING:
@@ -145,6 +146,7 @@ def command(
     if sources and (demo or plugins):
         raise click.UsageError("--from defines its own cluster: omit --demo and --scheduler-plugin.")
     host = host or ("0.0.0.0" if is_class else "127.0.0.1")
+    click.get_current_context().call_on_close(handle_stop_signals(_exit))  # until there is a run to save
     first_process = None if ray else first_process_of_runs()
     cluster_config = read_config(config, plugins)
     members = etcd_ports[: len(cluster_config.etcd_hosts)]

@@ -2,7 +2,6 @@
 
 import asyncio
 import logging
-import signal
 import tempfile
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -40,7 +39,7 @@ from orrery.server.web.starting_page import StartingPage
 from orrery.server.web.unsaved import UnsavedChanges
 from orrery.server.web.worker_files import WorkerFiles
 from orrery.system.files import remove_folder
-from orrery.system.processes import known_signals
+from orrery.system.processes import handle_stop_signals
 from orrery.teaching.lessons.format import Lesson
 
 CANCELLED_AT_EXIT = "timeout graceful shutdown exceeded"
@@ -147,12 +146,12 @@ async def serve(
 
     loop = asyncio.get_running_loop()
 
-    def interrupt(*_: object) -> None:
+    def interrupt() -> None:
         on_signal()
         manager.stop()
         loop.call_soon_threadsafe(end)
 
-    handlers = {name: signal.signal(name, interrupt) for name in known_signals("SIGINT", "SIGTERM", "SIGBREAK")}
+    restore_signals = handle_stop_signals(interrupt)
     entrance.starting.reach("booting")
     manager.on_shop = partial(entrance.starting.reach, "shop")
     await manager.start(new=options.new)
@@ -188,5 +187,4 @@ async def serve(
         manager.close()
         if temporary is not None:
             await asyncio.to_thread(remove_folder, temporary)  # meanwhile, the runs exit and close their files
-        for name, handler in handlers.items():
-            signal.signal(name, handler)
+        restore_signals()
