@@ -4,7 +4,6 @@ import asyncio
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from browser_stage import point_at
 from playwright.sync_api import expect
 from starlette.responses import HTMLResponse
 
@@ -36,7 +35,7 @@ def test_the_starting_page_follows_the_steps_and_makes_way_for_the_page_at_the_s
     entrance.starting.reach("shop")
     expect(page.locator("[aria-current=step]")).to_have_text("Starting the demo shop")
     call(entrance.app.open, HTMLResponse("<h1>Ready</h1>"))
-    expect(page.locator("h1")).to_have_text("Ready")
+    expect(page.get_by_role("heading")).to_have_text("Ready")
     expect(page).to_have_url(f"{address}?lang=en#/raft")
 
 
@@ -45,7 +44,8 @@ def test_the_starting_page_says_when_its_server_has_stopped(chromium, starting):
     page = chromium.new_page()
     page.goto(f"{address}?lang=en")
     entrance.server.should_exit = True
-    expect(page.get_by_role("alert")).to_have_text("The server has stopped. Its terminal says why.")
+    expect(page.get_by_role("alert")).to_contain_text("its terminal says why")
+    expect(page.get_by_role("heading")).to_have_text("The server has stopped")
 
 
 @pytest.mark.needs_server
@@ -55,7 +55,7 @@ def test_the_page_says_that_the_machine_cannot_keep_up_and_pause_still_works(sta
     stage.expect(lambda: stage.shown("overloaded").startswith("Can’t keep up"))
     stage.part("play-pause").click()
     stage.show_pause()
-    stage.expect(lambda: not stage.part("overloaded").count())
+    stage.expect(lambda: not stage.part("overloaded").count() and stage.shown("rate") == "paused")
     stage.part("play-pause").click()
     stage.page.keyboard.press("p")
-    stage.expect(lambda: point_at(stage.part("present-controls")) and stage.part("overloaded").is_visible())
+    stage.expect(lambda: stage.part("overloaded").is_visible() and not stage.part("present-controls").count())

@@ -44,8 +44,8 @@
     <LanguageButton />
     <button class="button" title={t('present.leave')} data-testid="present-leave" onclick={() => presentation.set(false)}><Icon name="cross" size={1} /><span class:sr={isInStrip}>{t('present.leave')}</span></button>
   </div>
-  {#if !store.pace.paused && store.pace.most_rate != null}<p class="slow absolute pad-4-8 on-bar border rounded"><Overloaded rate={store.pace.most_rate} /></p>{/if}
 {/if}
+{#if !store.pace.paused && store.pace.most_rate != null}<p class="slow absolute pad-4-8 on-bar border rounded"><Overloaded rate={store.pace.most_rate} /></p>{/if}
 
 <style>
   [role='toolbar'] {

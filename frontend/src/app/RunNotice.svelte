@@ -74,6 +74,7 @@
       <span>{isNextAttempt(branch) ? t('exercise.starting') : t('branch.creating', { name: branchName(branch) })}</span>
       {#if branch.progress > 0}<progress value={branch.progress} aria-label={t('branch.making', { percent: Math.floor(branch.progress * 100) })}></progress>
       {:else}<progress aria-hidden="true"></progress>{/if}
+      {#if branch.left_s}<span>{t('run.timeLeft', { seconds: branch.left_s })}</span>{/if}
     </p>
   {/each}
   {#if offered}

@@ -635,8 +635,7 @@ export class Store {
   }
 
   private measure(rate: number): void {
-    const next = this.measured + (rate - this.measured) * 0.12;
-    this.measured = this.pace.paused && next < 0.001 ? 0 : next;
+    this.measured = this.pace.paused && !rate ? 0 : this.measured + (rate - this.measured) * 0.12;
   }
 }
 
