@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import operator
+import random
 from dataclasses import replace
 from itertools import product
 
@@ -129,6 +130,15 @@ def test_records_size_and_history_survive_compaction_and_loading(compacted: int)
         assert history[-1:] == [one.events_at(9)] and len(history) == 10 - max(compacted, 2)
         assert history == list(store.revisions_from(compacted))
         assert history[1:] == list(filled().revisions_from(max(compacted, 2) + 1))
+
+
+@pytest.mark.parametrize("size", [0, 3, 10_007, 10_008, 14_331, 50_000])
+def test_the_checksum_of_long_data_is_the_same_as_that_of_its_short_pieces(size):
+    data, crc = random.Random(size).randbytes(size), 0
+    for start in range(0, size, 999):
+        crc = hashing.crc32c(data[start : start + 999], crc)
+    assert hashing.crc32c(data) == crc
+    assert hashing.crc32c(b"89", hashing.crc32c(b"1234567")) == 0xE3069283  # the algorithm's check value
 
 
 @pytest.mark.parametrize("compacted", [0, 3, 6, 8])

@@ -8,14 +8,13 @@ bucket's name and all names and contents in order (server/storage/mvcc).
 
 from __future__ import annotations
 
-import sys
-from array import array
-from functools import cache, lru_cache
+from functools import cache
 
 from orrery.etcd.requests.kv import KeyValue
 
 BUCKET = b"key"
 _POLYNOMIAL = 0x82F63B78  # reflected
+_DISTANCES = (4323, 5259, 5685)  # the polynomial divides x^5685 + x^(5685 - 4323) + x^(5685 - 5259) + 1
 _WORD = 0xFFFF_FFFF_FFFF_FFFF
 
 
@@ -49,21 +48,25 @@ def _varint(number: int) -> bytes:
     return bytes(groups)
 
 
-@lru_cache(maxsize=2)
 def crc32c(data: bytes, crc: int = 0) -> int:
-    """CRC-32C of `data`, continuing from `crc`, two bytes at a time. The last results are cached, because members that
-    compare their keys all hash the same bytes."""
-    table = _table()
-    crc ^= 0xFFFF_FFFF
-    even = len(data) & ~1
-    words = array("H", data[:even])
-    if sys.byteorder == "big":
-        words.byteswap()
-    for word in words:
-        crc = crc >> 16 ^ table[crc & 0xFFFF ^ word]
-    if even != len(data):
-        crc = crc >> 8 ^ _byte_table()[crc & 0xFF ^ data[-1]]
-    return crc ^ 0xFFFF_FFFF
+    """Returns the CRC-32C of `data`, continuing from `crc`.
+
+    A large cluster's history has 100 MB, which is too much to read byte by byte. But a block can be dropped without
+    changing the checksum if it is XORed into the data at each of the `_DISTANCES`, and Python does that quickly.
+    """
+    block, start, carry = _DISTANCES[0], 0, crc ^ 0xFFFF_FFFF
+    mask = (1 << 8 * block) - 1
+    while start + block + _DISTANCES[-1] <= len(data):
+        dropped = int.from_bytes(data[start : start + block], "little") ^ carry & mask
+        carry >>= 8 * block
+        for distance in _DISTANCES:
+            carry ^= dropped << 8 * (distance - block)
+        start += block
+    table, crc, size = _byte_table(), 0, len(data) - start
+    rest = int.from_bytes(data[start:], "little") ^ carry
+    for byte in rest.to_bytes(size + 4, "little")[:size]:
+        crc = crc >> 8 ^ table[crc & 0xFF ^ byte]
+    return crc ^ rest >> 8 * size ^ 0xFFFF_FFFF
 
 
 @cache
@@ -75,10 +78,3 @@ def _byte_table() -> tuple[int, ...]:
             crc = crc >> 1 ^ (_POLYNOMIAL if crc & 1 else 0)
         table.append(crc)
     return tuple(table)
-
-
-@cache
-def _table() -> tuple[int, ...]:
-    single = _byte_table()
-    double = [crc >> 8 ^ single[crc & 0xFF] for crc in single]
-    return tuple(double[word & 0xFF] ^ single[word >> 8] for word in range(65536))
