@@ -135,10 +135,13 @@ def test_while_a_container_ends_without_its_runtime_and_the_control_plane_fails(
     assert "outage" in play_and_compare(cluster.simulation, 20)
 
 
-def test_a_large_cluster_judges_the_rules_of_many_nodes_together_and_finds_the_same_outages(monkeypatch):
+def test_a_large_cluster_judges_the_changes_of_many_nodes_together_and_finds_the_same_outages(monkeypatch):
     def outages():
         cluster = AskedCluster(DEMO, True)
         cluster.fault("crash-host", 70, host=cluster.node_of("api"))
+        cluster.fault("heal-all", 30)
+        cluster.run("kubectl rollout restart -n shop deployment/api")
+        cluster.wait(20)
         return [(each.state, each.from_ns, each.until_ns) for each in cluster.downtimes("api")]
 
     one_by_one = outages()

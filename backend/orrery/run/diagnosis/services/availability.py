@@ -32,6 +32,7 @@ MOST_RECEIVERS = 40  # Pods of one Service that answer, and as many that do not
 RECENT_KEPT = 8  # of one Service, for requests that fail late
 DEEPEST_CALL = 4  # through more Services in trouble, the share of successful requests is left unknown
 SETTLES_NS = 20 * MILLISECOND  # until the daemons on the nodes have heard of a change
+SETTLES_EACH_NS = MILLISECOND  # for each node, if that is longer: judging a large cluster costs more
 LOOK_NS = SECOND
 MOST_LOOKED_AT = 4  # Services in trouble at each look, beside one other
 REST_NS = 15 * MILLISECOND  # after a look, for each path that it has followed
@@ -116,14 +117,16 @@ class Availability:
             self._has_new_causes = True
 
     def _settle_soon(self) -> None:
-        self._due_ns = min(self._due_ns, self._cluster.kernel.now_ns + SETTLES_NS)
+        settles_ns = max(SETTLES_NS, SETTLES_EACH_NS * len(self._cluster.pods.nodes))
+        self._due_ns = min(self._due_ns, self._cluster.kernel.now_ns + settles_ns)
 
     def _catch_up(self) -> None:
+        earlier = self._count  # downtimes that begin now are diagnosed as they begin
         if self._postponed_ns is not None:
             self._update(self._postponed_ns)
         if self._has_new_causes:
             self._has_new_causes = False
-            self._diagnose_lasting(self._cluster.kernel.now_ns)
+            self._diagnose_lasting(self._cluster.kernel.now_ns, earlier)
 
     def _time_passed(self, event: TraceEvent) -> None:
         if (now_ns := event.time_ns) < self._due_ns:
@@ -164,11 +167,11 @@ class Availability:
             elif now is not None and now_ns - now.from_ns < BRIEF_NS + 2 * LOOK_NS:
                 self._tell(now)  # it may have begun to matter
         if self._diagnosed != self._origins.version:
-            self._diagnose_lasting(now_ns)
+            self._diagnose_lasting(now_ns, self._count)
 
-    def _diagnose_lasting(self, now_ns: int) -> None:
+    def _diagnose_lasting(self, now_ns: int, last_number: int) -> None:
         self._diagnosed = self._origins.version
-        self._diagnose(now_ns, [each for each in self.lasting() if not each.is_erring])
+        self._diagnose(now_ns, [each for each in self.lasting() if each.number <= last_number and not each.is_erring])
 
     # -- states
 

@@ -56,6 +56,7 @@ class ServicePods:
         self._selector = dig(service.document, "spec", "selector", default={}).items()
         own = (pod for pod in objects.all_of(PODS) if pod.namespace == self._namespace)
         self.pods = [pod for pod in own if self._belongs(pod.document) and pod_is_active(pod.document)]
+        self._shares: dict[str, Effect] = {}  # by node
 
     def _belongs(self, pod: Object) -> bool:
         return self._selector <= labels_of(pod).items() if self._selector else uid_of(pod) in self._service.endpoints
@@ -73,7 +74,12 @@ class ServicePods:
         return has_moved or self._origins.departure(endpoint.uid) is not None
 
     def share_on(self, node: str) -> Effect:
-        """How much of the Service is lost with a node."""
+        """Returns how much of the Service is lost with a node."""
+        if node not in self._shares:
+            self._shares[node] = self._find_share_on(node)
+        return self._shares[node]
+
+    def _find_share_on(self, node: str) -> Effect:
         there = [pod for pod in self.pods if node_name_of(pod.document) == node]
         if there and _is_pinned(there[0].document, self._objects):
             return "pinned"

@@ -1,6 +1,7 @@
 """From the obstacles on the routes of a Service's requests to their causes."""
 
 from collections.abc import Callable, Iterator, Sequence
+from functools import cache
 
 from orrery.cluster import Cluster
 from orrery.machinery.objects import dig, is_deleting
@@ -36,6 +37,7 @@ class RequestDiagnosis:
         self._cluster, self._objects, self._reach, self._origins = cluster, objects, reach, origins
         self._control_plane, self._lost_of = control_plane, lost_of
         self._faults = MachineFaults(cluster.kernel, origins)
+        self._between = cache(self._faults.between)
         self._pods: dict[str, ServicePods] = {}
         self._of_route: dict[RequestRoute, list[OutageCause]] = {}
         self._of_service: dict[str, list[OutageCause]] = {}
@@ -63,7 +65,7 @@ class RequestDiagnosis:
         """A cut link stops all requests only because the clients with an intact link are off."""
         for node in self._reach.callers.nodes_of(service.key):
             off = self._faults.of_host(node)
-            if off and any(not self._faults.between(node, each.node) for each in service.working()):
+            if off and any(not self._between(node, each.node) for each in service.working()):
                 yield from hitting(off, service.key, "client")
 
     def _of_circle(self, keys: tuple[str, ...]) -> OutageCause:
@@ -183,7 +185,7 @@ class RequestDiagnosis:
     def _on_the_way(self, obstacle: Obstacle, service: ReachedService, listed: ListedEndpoint) -> Iterator[OutageCause]:
         key, kind, (here, there) = service.key, obstacle.kind, (obstacle.node, obstacle.peer)
         if kind == "link-cut":
-            for cause in self._faults.between(here, there):
+            for cause in self._between(here, there):
                 yield cause._replace(service=key, effect=self._effect_of_cut(cause, here, service, listed))
         elif kind in ("link-lossy", "link-slow"):
             yield from hitting(self._faults.of_link(here, there, "slow" if kind == "link-slow" else "drop"), key, "way")
@@ -203,5 +205,5 @@ class RequestDiagnosis:
         if cause.kind in ("cut-off", "zone-cut-off"):
             is_inside = self._faults.isolates(cause, listed.node)
             return self._pods_of(service).share_on(listed.node) if is_inside else "client"
-        is_all = all(self._faults.between(client, each.node) for each in service.used)
+        is_all = all(self._between(client, each.node) for each in service.used)
         return "beyond" if cause.kind == "split" and is_all else "way"

@@ -31,7 +31,7 @@ from orrery.run.facts.reach.service import ReachedService, RequestRoute
 from orrery.run.facts.traffic.dependencies import MOST_NEEDS, Dependencies, ServiceNeed, group_of, need_by_name
 from orrery.run.facts.traffic.ways import FailedRequest
 
-FEW_NODES = 20  # up to here, Services are judged again for the new rules of each single node
+FEW_NODES = 20  # up to here, Services are judged again at once when a single node's containers or rules change
 _NETWORK_DAEMONS = (f"/{PROXY}", "/kindnetd")
 
 
@@ -172,6 +172,15 @@ class ServiceReach:
         if self._changed:
             self.on_change(False)
 
+    def _note_from_node(self, keys: Iterable[str]) -> None:
+        """Notes a change on one node. In a large cluster, it waits for the changes that follow on other nodes."""
+        if self._is_derived or len(self._cluster.pods.nodes) <= FEW_NODES:
+            self._note(keys)
+            return
+        self._changed |= dict.fromkeys(keys)
+        if self._changed:
+            self.on_unsettled()
+
     def _unsettle(self, keys: Iterable[str]) -> None:
         if self._is_derived:
             self.forget(keys)
@@ -297,18 +306,13 @@ class ServiceReach:
                 self._changed[key] = None
                 if key == DNS and not self._is_derived:
                     self.forget(self.services)
-        self._note(())
+        self._note_from_node(())
 
     def _rules_changed(self, event: ProxyRulesChanged) -> None:
         node = event.source.partition("/")[0]
         keys = dict.fromkeys(name.partition(":")[0].partition(" ")[0] for name in event.services)
         found = filter(None, map(self.services.get, self.services if DNS in keys else keys))
-        changed = [service.key for service in found if service.routes.pop(node, None)]
-        if len(self._cluster.pods.nodes) <= FEW_NODES:
-            self._note(changed)
-        elif changed:  # the other nodes follow within moments
-            self._changed |= dict.fromkeys(changed)
-            self.on_unsettled()
+        self._note_from_node([service.key for service in found if service.routes.pop(node, None)])
 
     def _host_changed(self, event: TraceEvent) -> None:
         if not self._is_derived:

@@ -7,6 +7,7 @@ may form a circle, and that alone fails nothing. But a request never ends if eac
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple, TypeVar
 
+from orrery.node.traffic.forecast import Target
 from orrery.records.availability import ServiceState
 from orrery.run.facts.reach.callers import DNS
 from orrery.run.facts.reach.service import ReachedService, RequestRoute
@@ -70,15 +71,18 @@ class _CallGraph:
         self._is_blocked: dict[RequestRoute, bool] = {}
         self._is_down = {key: key not in reach.services for key in keys}
         pending = [route for key in keys if key in reach.services for route in reach.services[key].clients]
+        of_target: dict[tuple[str, Target], Calls] = {}  # many routes lead to the same servers
         for route in pending:  # it grows
             if route in self._calls:
                 continue
             service, calls = reach.services.get(route.service), self._calls.setdefault(route, {})
             self._is_blocked[route] = service is None or any(service.obstacles(route))
             if service is not None:
-                servers = [each for each in map(service.server, route.way.targets) if each.may_answer]
-                for server in servers if service.needs or service.called else servers[:1]:
-                    calls[tuple(reach.calls_of(service, server, keys))] = None
+                targets = [each for each in route.way.targets if service.server(each).may_answer]
+                for target in targets if service.needs or service.called else targets[:1]:
+                    if (place := (service.key, target)) not in of_target:
+                        of_target[place] = tuple(reach.calls_of(service, service.server(target), keys))
+                    calls[of_target[place]] = None
                 pending += [other for of_one in calls for other, _ in of_one]
         self._circling = self._going_round() if has_circles else {}
         for route in self._circling:
