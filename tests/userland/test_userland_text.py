@@ -5,6 +5,7 @@ from shell_lab import ShellLab
 
 from orrery.kernel import SECOND
 from orrery.userland.shell.inputs import Io, LineInput, TerminalOutput
+from orrery.userland.system.memory import OutOfMemory
 from orrery.userland.tools.text.jq import values
 
 TICKS = "while true; do echo '\"tick\"'; sleep 10; done"
@@ -100,8 +101,21 @@ def test_a_result_of_jq_counts_for_each_filter_that_it_passes(monkeypatch: pytes
     assert "too much work" in lab.run(f"jq -n '[{'1 | ' * 100}range(300)] | length'")[1]
 
 
-def test_tar_lets_time_pass_while_it_packs_thousands_of_files() -> None:
-    lab, times = ShellLab("debian"), list[int]()
-    io = Io(lambda text: times.append(lab.kernel.now_ns), len, LineInput())
-    lab.kernel.run(lab.shell().run("cd /tmp; touch a; tar cvf b" + " a" * 1_100, io))
-    assert times[-1] > times[0]
+@pytest.mark.parametrize("command", [
+    "tar cf b {}", "find {}", "ls -R {}", "du {}", "grep -r x {}", "cp -r {} c", "chmod -R 755 {}", "rm -rf {}",
+    "ls -ld {}", "stat {}",
+])
+def test_time_passes_while_a_command_visits_thousands_of_files(command: str) -> None:
+    def taken_ns(times: int) -> int:
+        lab = ShellLab("debian")
+        lab.run(f"cd /tmp; mkdir a c; {command.format('a ' * times)}")
+        return lab.kernel.now_ns
+
+    assert taken_ns(1_100) > taken_ns(10) == taken_ns(1)
+
+
+def test_wildcards_that_match_nothing_cannot_search_without_end() -> None:
+    lab = ShellLab("debian")
+    assert lab.run("cd /tmp; touch $(seq 200); echo *z *y") == (0, "*z *y\n")
+    with pytest.raises(OutOfMemory):
+        lab.run("cd /tmp; echo " + "*z " * 1_000)

@@ -82,6 +82,12 @@ class Expansion:
         self.size += size
         check_size(self.size)
 
+    def _entries(self, folder: str) -> list[str]:
+        """Returns the names in a folder. Those that will not match count too, which limits the work."""
+        names = self.scope.files.entries(self.scope.path(folder))
+        self._count(ITEM * len(names))
+        return names
+
     def _named(self, field: list[_Piece]) -> list[str]:
         """The files that match a pattern, or the text itself."""
         self._count(ITEM)
@@ -95,9 +101,9 @@ class Expansion:
             folders = [f"{each}/" for each in found] if at else found
             if _WILDCARD.search(part):
                 shows_all = part[0] == "." or "dotglob" in scope.options
-                found = [folder + entry for folder in folders for entry in scope.files.entries(scope.path(folder))
+                found = [folder + entry for folder in folders for entry in self._entries(folder)
                          if (shows_all or entry[0] != ".") and matches(entry, part)]
-                self._count(sum(map(len, found)) + ITEM * len(found))
+                self._count(sum(map(len, found)))
             else:
                 found = [folder + re.sub(r"\\(.)", r"\1", part) for folder in folders]
         if not _WILDCARD.search(part):

@@ -26,6 +26,7 @@ _LATE_NS = 100 * MILLISECOND  # time is spent in steps of this size
 _BUSY = 500  # the duration doubles after this many commands without a pause
 _UNTIMED = 100  # loops, subshells and definitions in a row count as one command
 _SLOW = 64 << 10  # from this many characters on, each 1024 count as a command
+_FILES_AT_ONCE = 1_000  # that one command visits before time passes
 _MAX_FRAMES = 750  # of Python's stack, which has 1000; they are estimated, so that every Python gives the same result
 _CALL_FRAMES = 6
 _PRESET = {"IFS": " \t\n", "OPTIND": "1", "PS4": "+ ", "PPID": "0"}
@@ -60,7 +61,7 @@ class Shell(ShellScope):
         self._inner: Shell | None = None  # a nested shell, which receives the signals
         self._rebound: list[tuple[Io, Io]] = []  # by ``exec >FILE``
         self._started_ns = context.kernel.now_ns
-        self._frames = self._late_ns = self._untimed = 0
+        self._frames = self._late_ns = self._untimed = self._visited = 0
         self._busy = 0.0
 
     # -- for callers
@@ -150,7 +151,7 @@ class Shell(ShellScope):
     async def tick(self) -> None:
         """Counts an executed command, and what the shell holds. Raises OutOfMemory."""
         self._account()
-        self._busy, self._untimed = self._busy + 1, 0
+        self._busy, self._untimed, self._visited = self._busy + 1, 0, 0
         if self._busy <= 0:
             return
         cost_ns = min(SECOND, _COMMAND_NS << min(10, int(self._busy) // _BUSY))
@@ -172,6 +173,13 @@ class Shell(ShellScope):
         if size >= _SLOW:
             self._busy = min(self._busy + (size >> 10), 10 * _BUSY)
             await self.tick()
+
+    async def visit_files(self, count: int = 1) -> None:
+        """Takes time for many files, so that the cluster goes on while a command walks through folders."""
+        self._visited += count
+        if self._visited >= _FILES_AT_ONCE:
+            self._visited = 0
+            await self.pause(_LATE_NS)
 
     # -- scripts and commands
 

@@ -54,6 +54,10 @@ class ToolCall:
             return True
         return self.check(self.files.write(self.path(name), text), name)
 
+    async def inspect(self, path: str) -> None:
+        """Takes the time to get a file's facts. Those of a folder depend on all that is in it."""
+        await self.shell.visit_files(1 + len(self.files.entries(path)) if self.files.is_tree(path) else 1)
+
     def changed_ns(self, path: str) -> int:
         """When a file was written; for one of the image, the start of the simulation."""
         return self.files.changed_ns(path) or self.context.kernel.epoch_s * 10**9

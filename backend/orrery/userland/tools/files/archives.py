@@ -10,7 +10,7 @@ from fnmatch import fnmatchcase
 from functools import cache, partial
 from io import BytesIO
 
-from orrery.kernel import MILLISECOND, SECOND
+from orrery.kernel import SECOND
 from orrery.machinery.encoding import tar_files
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.portable import gzipped
@@ -24,7 +24,6 @@ from orrery.userland.system.memory import OutOfMemory
 from orrery.userland.tools.call import ToolCall, operand_tool
 
 MAX_UNPACKED = 16 << 20
-_MEMBERS_AT_ONCE = 1_000  # then the cluster gets a turn
 _TOO_LARGE = f"out of memory: a simulated archive may hold at most {MAX_UNPACKED >> 20} MiB"
 _DAMAGED = (tarfile.TarError, OSError, EOFError, zlib.error)
 
@@ -92,6 +91,7 @@ async def _create(call: ToolCall, folder: str, target: str) -> None:
         for name in call.rest:
             top = name if name.startswith("/") else f"{folder}/{name}"
             for path in files.walk(top):
+                await call.shell.visit_files()
                 member = tarfile.TarInfo(f"{name.strip('/')}{path[len(top.rstrip('/')):]}".strip("/") or ".")
                 status = files.stat(path, follow="dereference" in call)
                 if _is_excluded(call, member.name) or files.real(path) == files.real(call.path(target)):
@@ -110,8 +110,6 @@ async def _create(call: ToolCall, folder: str, target: str) -> None:
                     (call.io.err if target == "-" else call.out)(f"{member.name}{'/' * member.isdir()}\n")
                 if packed.tell() > MAX_UNPACKED:
                     raise OutOfMemory(_TOO_LARGE)
-                if len(archive.getmembers()) % _MEMBERS_AT_ONCE == 0:
-                    await call.shell.pause(MILLISECOND)
     await call.shell.handle(packed.tell())
     call.write(target, text_of(gzipped(packed.getvalue()) if "gzip" in call else packed.getvalue()))
 

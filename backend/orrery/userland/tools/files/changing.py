@@ -56,6 +56,7 @@ async def cp(call: ToolCall) -> None:
 
 async def _copy(call: ToolCall, source: str, target: str, above: tuple[str, ...]) -> None:
     """``above``: the folders that are being copied, and their copies."""
+    await call.shell.visit_files()
     files, old, new = call.files, call.path(source), call.path(target)
     is_deep = "recursive" in call or "archive" in call
     follows = "dereference" in call or source.endswith(("/", "/.")) or not (is_deep or "no-dereference" in call)
@@ -155,6 +156,7 @@ async def rm(call: ToolCall) -> None:
             call.fail(f"cannot remove '{name}': {IS_FOLDER}", f"'{name}' is a directory")
         else:
             for each in [*files.walk(path, top_first=False)] if "recursive" in call else [path]:
+                await call.shell.visit_files()
                 shown, what = name + each[len(path):], "directory " * files.is_tree(each)
                 problem = files.remove(each)
                 if (problem == MISSING and "force" in call) or (problem == NOT_EMPTY and call.status):

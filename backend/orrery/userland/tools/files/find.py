@@ -190,6 +190,7 @@ class _Search:
 
     async def visit(self, name: str, above: tuple[str, ...] = ()) -> None:
         call, files, path = self.call, self.call.files, self.call.path(name)
+        await call.inspect(path)
         status = files.stat(path, follow=self.follows or name.endswith("/")) or files.stat(path, follow=False)
         if status is None or self.is_over:
             call.check("" if self.is_over else MISSING, f"'{name}'", name)

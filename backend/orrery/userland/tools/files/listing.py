@@ -39,10 +39,11 @@ async def ls(call: ToolCall) -> None:
             call.check(files.why_not(path), f"cannot access '{name}'", name)
         else:
             (folders if status.kind == "d" and "directory" not in call else single).append((name, path, status))
-    _show(call, single)
+    await _show(call, single)
     todo, is_first, seen = _sorted(call, folders)[::-1], not single, set[str]()
     while todo:
         name, path, _ = todo.pop()
+        await call.inspect(path)
         if not call.check("" if files.can(path, READ) else DENIED, f"cannot open directory '{name}'",
                           f"can't open '{name}'"):
             continue
@@ -55,7 +56,7 @@ async def ls(call: ToolCall) -> None:
         if "l" in call or "n" in call:
             total = sum(status.disk_bytes for _, _, status in inside)
             call.out(f"total {call.human(total) if 'human-readable' in call else total >> 10}\n")
-        _show(call, inside)
+        await _show(call, inside)
         seen.add(files.real(path))
         todo += [(f"{name.rstrip('/')}/{each}", inner, status) for each, inner, status in _sorted(call, inside)[::-1]
                  if "recursive" in call and status.kind == "d" and each not in (".", "..")
@@ -69,10 +70,11 @@ def _sorted(call: ToolCall, listed: list[Listed]) -> list[Listed]:
     return sorted(listed, key=key, reverse="reverse" in call)
 
 
-def _show(call: ToolCall, listed: list[Listed]) -> None:
+async def _show(call: ToolCall, listed: list[Listed]) -> None:
     colour, is_long = call.given.last("color", "auto") or "always", "l" in call or "n" in call
     rows, cells = list[list[str]](), list[tuple[str, int]]()
     for name, path, (kind, size, (uid, gid, mode), _) in _sorted(call, listed):
+        await call.inspect(path)
         mark = {"d": "/", "l": "@" * (not is_long)}.get(kind, "*" * bool(mode & 0o111))
         mark *= "F" in call or ("p" in call and kind == "d")
         is_coloured = kind in _COLOURS and (colour == "always" or (colour == "auto" and call.io.columns > 0))
@@ -119,6 +121,7 @@ def _columns(cells: list[tuple[str, int]], width: int) -> str:
 async def stat(call: ToolCall) -> None:
     for name in call.rest:
         path = call.path(name)
+        await call.inspect(path)
         if (status := call.files.stat(path, follow="dereference" in call or "file-system" in call)) is None:
             call.fail(f"cannot statx '{name}': {MISSING}", f"can't stat '{name}': {MISSING}")
         else:
@@ -167,7 +170,8 @@ async def du(call: ToolCall) -> None:
         unit = 1 if "bytes" in call else 1 << 20 if "m" in call else 1 << 10
         call.out(f"{call.human(size) if 'human-readable' in call else -(-size // unit)}\t{name}\n")
 
-    def measure(name: str, depth: int) -> int:
+    async def measure(name: str, depth: int) -> int:
+        await call.shell.visit_files()
         path = call.path(name)
         status = files.stat(path, follow=name.endswith("/"))
         if status is None:
@@ -176,12 +180,13 @@ async def du(call: ToolCall) -> None:
         is_kernels = f"{normal(path)}/".startswith(("/proc/", "/sys/"))
         size = 0 if is_kernels else status.size if "bytes" in call else status.disk_bytes
         if status.kind == "d" and not is_kernels:
-            size += sum(measure(f"{name.rstrip('/')}/{each}", depth + 1) for each in files.entries(path, hidden=True))
+            for each in files.entries(path, hidden=True):
+                size += await measure(f"{name.rstrip('/')}/{each}", depth + 1)
         if depth == 0 or (depth <= deepest and (status.kind == "d" or "all" in call)):
             show(size, name)
         return size
 
-    total = sum([measure(name, 0) for name in call.rest or ["."]])
+    total = sum([await measure(name, 0) for name in call.rest or ["."]])
     if "total" in call:
         show(total, "total")
 

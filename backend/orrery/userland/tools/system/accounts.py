@@ -37,12 +37,13 @@ async def id_(call: ToolCall) -> None:
         ) + "\n")
 
 
-def _change(call: ToolCall, what: str, changed: Callable[[FileStatus], FilePermissions]) -> None:
+async def _change(call: ToolCall, what: str, changed: Callable[[FileStatus], FilePermissions]) -> None:
     """Changes the access of the operands after the first. Links have none of their own."""
     files = call.files
     for name in call.rest[1:]:
         top = call.path(name)
         for path in files.walk(top) if "recursive" in call else [top]:
+            await call.shell.visit_files()
             status = files.stat(path, follow=path == top and "no-dereference" not in call)
             if status is not None and status.kind == "l":
                 continue
@@ -58,7 +59,7 @@ def _change(call: ToolCall, what: str, changed: Callable[[FileStatus], FilePermi
     f"a{word}" if re.fullmatch(r"-[rwxXst]+", word) else word for word in words
 ])
 async def chmod(call: ToolCall) -> None:
-    _change(call, "permissions", lambda status: status.access._replace(
+    await _change(call, "permissions", lambda status: status.access._replace(
         mode=changed_mode(status.access.mode, call.rest[0], is_folder=status.kind == "d")
     ))
 
@@ -72,7 +73,7 @@ async def chown(call: ToolCall) -> None:
     gid = _number("group", group, {each.name: each.gid for each in groups(call.files)})
     if colon and not group and (who := account(call.files, user)):
         gid = who.gid
-    _change(call, "ownership", lambda status: FilePermissions(
+    await _change(call, "ownership", lambda status: FilePermissions(
         status.access.uid if uid is None else uid, status.access.gid if gid is None else gid, status.access.mode
     ))
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterator
 from fnmatch import fnmatchcase
 
 from orrery.machinery.expressions.automaton import Pattern
@@ -45,7 +44,7 @@ async def grep(job: TextJob) -> None:
     named = ("with-filename" in given or len(paths) > 1 or has_folder) and "no-filename" not in given
     search, found = _Search(job, pattern, named=named), False
     for path in paths or (["." * job.is_busybox] if is_deep else ["-"]):
-        for source in filter(None, map(job.open, _files(job, path, is_deep))):
+        for source in filter(None, map(job.open, await _files(job, path, is_deep))):
             found |= await search.through(source)
             if found and "quiet" in given:
                 job.status = 0
@@ -53,20 +52,23 @@ async def grep(job: TextJob) -> None:
     job.status = job.status or int(not found)
 
 
-def _files(job: TextJob, path: str, is_deep: bool) -> Iterator[str]:
+async def _files(job: TextJob, path: str, is_deep: bool) -> list[str]:
     def is_among(option: str) -> bool:
         return any(fnmatchcase(path.rpartition("/")[2], each) for each in job.given.all(option))
 
+    await job.shell.visit_files()
+    found = []
     if not is_deep or not job.files.is_folder(job.shell.path(path)):
         if not is_among("exclude") and (is_among("include") or "include" not in job.given or path == "-"):
-            yield path
+            found.append(path)
     elif not is_among("exclude-dir"):
         for name in job.files.entries(job.shell.path(path)):
             inner = f"{path.rstrip('/')}/{name}" if path else name
             where = job.shell.path(inner)
             follows = "R" in job.given and not job.files.is_folder(where)
             if where not in ("/dev", "/proc") and (follows or job.files.target(where) is None):
-                yield from _files(job, inner, is_deep)
+                found += await _files(job, inner, is_deep)
+    return found
 
 
 class _Search:
