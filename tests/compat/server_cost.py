@@ -14,6 +14,7 @@ WATCHED_S = 20
 SOME_PODS = {"cart": 10, "api": 20, "frontend": 30, "visitors": 20}
 MANY_PODS = {"cart": 163, "api": 327, "frontend": 490, "visitors": 20}
 NOTICED_S = 70  # after a crash; by then the node is NotReady, and every node has new rules
+CUT_OFF = [f"worker-{number}" for number in range(50, 70)]
 BRANCHES_AGO_S = (1, 60, 150, 300, 450, 590)
 
 
@@ -40,7 +41,7 @@ def pods(source):
 
 def large(source):
     with demo_server(source, 200) as server:
-        yield "starting 1,000 Pods on 200 workers, CPU s", _scale(server, MANY_PODS)
+        yield "starting 1,000 Pods on 200 workers, CPU s", _scale(server, MANY_PODS, step_s=0.2)
         for _ in range(20):
             server.move_clock(virtual_s=1)
         server.ask("control", action="mode", mode="real-time")
@@ -51,6 +52,12 @@ def large(source):
         server.ask("fault", fault="crash-host", host=server.page.ready_pods("cart")[0]["node"])
         yield "after a crash, times real time", NOTICED_S / _watch(server, NOTICED_S)
         yield "its longest freeze, s", server.page.longest_gap_s
+        server.ask("fault", fault="crash-host", host="cp-3")
+        _watch(server, 5)
+        yield "the same when cp-3 starts again, s", _freeze_s(server, fault="restart-host", host="cp-3")
+        hosts = [each["name"] for each in [*server.page.records.values()] if each.get("type") == "host"]
+        groups = [CUT_OFF, [name for name in hosts if name not in CUT_OFF]]
+        yield "the same when 20 workers are cut off, s", _freeze_s(server, fault="partition", groups=groups)
 
 
 def hour(source, seconds=3600):
@@ -73,14 +80,22 @@ def _watch(server, virtual_s):
     return time.monotonic() - begin_s
 
 
-def _scale(server, replicas):
-    """Returns the run's CPU time until the Pods are ready."""
+def _freeze_s(server, **fault):
+    """Returns the longest time in which the clock stands in the seconds after a fault."""
+    server.page.longest_gap_s = 0.0
+    server.ask("fault", **fault)
+    _watch(server, 10)
+    return server.page.longest_gap_s
+
+
+def _scale(server, replicas, step_s=1):
+    """Returns the run's CPU time until the Pods are ready. A step that computes for a minute counts as a hang."""
     server.ask("control", action="pause")
     for name, count in replicas.items():
         server.begin("scale", namespace="shop", name=name, replicas=count)
     before = server.cpu_s()
     while len(server.page.ready_pods()) < sum(replicas.values()):
-        server.move_clock(virtual_s=1)
+        server.move_clock(virtual_s=step_s)
     return server.cpu_since_s(before, with_web=False)
 
 
