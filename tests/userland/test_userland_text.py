@@ -103,7 +103,8 @@ def test_a_result_of_jq_counts_for_each_filter_that_it_passes(monkeypatch: pytes
 
 @pytest.mark.parametrize("command", [
     "tar cf b {}", "find {}", "ls -R {}", "du {}", "grep -r x {}", "cp -r {} c", "chmod -R 755 {}", "rm -rf {}",
-    "ls -ld {}", "stat {}",
+    "ls -ld {}", "stat {}", "touch {}", "mkdir -p {}", "rmdir {}", "mv {} c", "ln -s {} c", "truncate -s 0 {}",
+    "gzip {}",
 ])
 def test_time_passes_while_a_command_visits_thousands_of_files(command: str) -> None:
     def taken_ns(times: int) -> int:

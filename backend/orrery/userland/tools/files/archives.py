@@ -57,6 +57,7 @@ async def tar(call: ToolCall) -> None:
             data = _unpacked(data) if data[:2] == b"\x1f\x8b" else data
             with tar_files.reading(data) as archive:
                 for member in tar_files.members(archive):
+                    await call.shell.visit_files()
                     named = [each for each in wanted if f"{member.name}/".startswith(f"{each}/")]
                     wanted |= dict.fromkeys(named, True)
                     if (named or not wanted) and not _is_excluded(call, member.name):
@@ -161,6 +162,7 @@ async def gzip(call: ToolCall) -> None:
     """Also gunzip and zcat."""
     unpacks = call.name != "gzip" or "decompress" in call or "test" in call
     for name in call.rest or ["-"]:
+        await call.shell.visit_files()
         if (text := await call.read(name)) is None:
             continue
         try:

@@ -126,6 +126,7 @@ async def truncate(call: ToolCall) -> None:
     if not (text := call.given.last("size")):
         raise UsageError("you must specify a size")
     for name in call.rest:
+        await call.shell.visit_files()
         path, size = call.path(name), _bytes(text.lstrip("+-"))
         now = call.files.size(path)
         least = now if call.name == "fallocate" else 0

@@ -120,6 +120,7 @@ def _inherit(call: ToolCall, status: FileStatus, target: str, *, is_new: bool) -
 @operand_tool(f"{_PLACING} -n|--no-clobber -u|--update", least=1)
 async def mv(call: ToolCall) -> None:
     for source, target in _pairs(call):
+        await call.shell.visit_files()
         old, new = call.path(source), call.path(target)
         if call.files.stat(old, follow=False) is None:
             problem = "" if move_program(call.shell, old, new) else call.files.why_not(old)
@@ -136,6 +137,7 @@ async def ln(call: ToolCall) -> None:
         raise UsageError("hard links are not simulated; use ln -s or cp")
     call.rest += ["."] * (len(call.rest) == 1 and "target-directory" not in call)
     for source, target in _pairs(call):
+        await call.shell.visit_files()
         path = call.path(target)
         problem = call.files.remove(path) if "force" in call and call.files.stat(path, follow=False) else ""
         problem = problem or call.files.link(path, source)
@@ -168,6 +170,7 @@ async def rm(call: ToolCall) -> None:
 @operand_tool("-p|--parents --ignore-fail-on-non-empty", diagnostics="-v|--verbose", least=1)
 async def rmdir(call: ToolCall) -> None:
     for name in call.rest:
+        await call.shell.visit_files()
         while name:
             path = call.path(name)
             problem = NO_FOLDER if call.files.exists(path) and not call.files.is_tree(path) else call.files.remove(path)
@@ -180,6 +183,7 @@ async def rmdir(call: ToolCall) -> None:
 async def mkdir(call: ToolCall) -> None:
     files, mode = call.files, changed_mode(0o777, call.given.last("mode", "755"), is_folder=True)
     for name in call.rest:
+        await call.shell.visit_files()
         above = [name[:found.start()] for found in re.finditer(r"(?<=[^/])/+(?=[^/])", name[:4096])]
         for each in (*(above if "parents" in call else ()), name):
             path = call.path(each)
@@ -203,6 +207,7 @@ async def touch(call: ToolCall) -> None:
     time_ns = call.changed_ns(call.path(model)) if model else time_ns
     time_ns = time_in(call.given.last("date"), time_ns, relative=not call.is_busybox) if "date" in call else time_ns
     for name in call.rest:
+        await call.shell.visit_files()
         path = call.path(name)
         if files.exists(path) or "no-create" not in call:
             problem = "" if files.exists(path) else files.write(path, "")
