@@ -128,7 +128,7 @@ def test_clients_and_pages_learn_how_long_a_replay_will_take(tmp_path: Path) -> 
     manager = RunManager(7, SMALL, RunStore(tmp_path))
     status = stored(manager, MAIN).status
     status.change("making")
-    for progress, now_s in ((0.0, 100.0), (0.01, 100.1)):
+    for progress, now_s in ((0.0, 100.0), (0.01, 100.1), (0.02, 105.0)):
         status.note_progress(progress, now_s)
         assert status.left_s is None
     status.note_progress(0.25, 110.0)

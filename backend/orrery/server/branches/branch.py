@@ -22,7 +22,7 @@ from orrery.server.branches.run_process import ProcessLink
 from orrery.teaching.exercises.progress import AttemptProgress, TakenHelp
 
 MAIN = "main"
-FIRST_ESTIMATE_S = 1.0  # earlier estimates would be guesses
+FIRST_ESTIMATE_S, FIRST_ESTIMATE_SHARE = 1.0, 0.1  # of a replay; earlier estimates would be guesses
 
 State = Literal["making", "ready", "failed", "stored"]
 
@@ -69,7 +69,7 @@ class BranchStatus:
         """Estimates the time that is left from the replay's speed since its first report. `progress`: 0 to 1."""
         first, first_s = self._first_report = self._first_report or (progress, now_s)
         self.progress, self.left_s = progress, None
-        if progress > first and now_s - first_s >= FIRST_ESTIMATE_S:
+        if progress - first >= FIRST_ESTIMATE_SHARE and now_s - first_s >= FIRST_ESTIMATE_S:
             self.left_s = max(1, math.ceil((now_s - first_s) * (1 - progress) / (progress - first)))
 
     def why_not_ready(self, name: str) -> str:
