@@ -57,6 +57,15 @@ def test_an_outage_may_be_blamed_on_the_click_that_undoes_another():
 
 
 @pytest.mark.integration
+def test_a_node_that_falls_silent_again_is_not_called_not_ready_while_it_is_listed_as_ready():
+    faults = script(
+        "0 cut-link worker-3 lb 15", "3 click-autoscale cart 40", "6 crash-loop api 0", "15 click-resources api 0",
+        "28 isolate-zone zone-b 15",
+    )
+    assert profile.run(810020, 3, faults).broken == ()
+
+
+@pytest.mark.integration
 def test_a_control_plane_that_is_cut_off_is_no_outage_while_old_rules_work():
     outcome = profile.run(5159, 1, script("0 isolate cp-1 65"))
     assert outcome.broken == () and outcome.facts["requests"] > 100 and outcome.facts[profile.OUTAGES] == 0

@@ -14,6 +14,13 @@ from orrery.run.narration.stories.workload import can_move, workloads_of
 
 BOOTS_NS = 60 * SECOND  # a node that takes longer has another problem
 SETTLES_NS = 2 * SECOND  # until a kubelet has reported the real state of its Pods
+_SILENT = localized("No heartbeats arrive from {name}.", "{name}의 하트비트가 도착하지 않습니다.")
+_SILENT_BECAUSE = localized(
+    "No heartbeats arrive from {name}, because {cause}.", "{name}의 하트비트가 도착하지 않습니다. {cause}."
+)
+_NOT_READY_BECAUSE = localized(
+    "{name} is still not Ready, because {cause}.", "{name}(은/는) 아직 Ready가 아닙니다. {cause}."
+)
 
 
 def _returning(fault: ObservedFault) -> list[str]:
@@ -31,7 +38,7 @@ class ReturningNodesTeller(InjectionTeller):
         self._about = [f"host:{name}" for name in self._nodes]
         pods = sources.pods_on(*self._nodes)
         self._evicted = sum(map(is_deleting, pods))
-        self._was_ready = all(condition_is_true(sources.node(name) or {}, "Ready") for name in self._nodes)
+        self._was_ready = self._are_ready()
         self.follow(workloads_of(sources, [pod for pod in pods if can_move(pod) or is_deleting(pod)]))
 
     @classmethod
@@ -42,8 +49,7 @@ class ReturningNodesTeller(InjectionTeller):
         if not self.has_opened:
             self.story.tell(self._opening())
             return
-        heard = all(map(self.sources.control_plane.has_heartbeats, self._nodes))
-        if not heard or not all(condition_is_true(self.sources.node(name) or {}, "Ready") for name in self._nodes):
+        if not all(map(self.sources.control_plane.has_heartbeats, self._nodes)) or not self._are_ready():
             self._wait()
             return
         if not self.story.has("ready"):
@@ -65,6 +71,9 @@ class ReturningNodesTeller(InjectionTeller):
         is_cleaning = leaving and self.story.quiet_ns < BOOTS_NS
         if self.story.quiet_ns >= SETTLES_NS and not is_cleaning and self.is_over() and self.has_recovered():
             self._conclude(sum(map(self.sources.is_ready, kept)))
+
+    def _are_ready(self) -> bool:
+        return all(condition_is_true(self.sources.node(name) or {}, "Ready") for name in self._nodes)
 
     def _opening(self) -> StepText:
         if any(name in self.fault.before.off for name in self._nodes):
@@ -111,19 +120,11 @@ class ReturningNodesTeller(InjectionTeller):
             return
         inquiry = self.sources.inquire()
         found = next(filter(None, (obstacle_of(inquiry, inquiry.node(name), {}) for name in self._nodes)), None)
-        plain = STILL_NOT_READY.filled({"name": self._name})
-        sentence = (
-            fitting(
-                localized(
-                    "{name} is still not Ready, because {cause}.",
-                    "{name}(은/는) 아직 Ready가 아닙니다. {cause}.",
-                    name=self._name, cause=found.cause,
-                ),
-                plain,
-            )
-            if found
-            else plain
-        )
+        is_listed = self._are_ready()  # until the node controller notices the silence
+        sentence = (_SILENT if is_listed else STILL_NOT_READY).filled({"name": self._name})
+        if found:
+            because = _SILENT_BECAUSE if is_listed else _NOT_READY_BECAUSE
+            sentence = fitting(because.filled({"name": self._name, "cause": found.cause}), sentence)
         self.story.block(StepText("silent", BLOCKED, sentence, found.background if found else "", "bad", self._about))
 
     def _conclude(self, running: int) -> None:
