@@ -121,7 +121,7 @@ class ReturningNodesTeller(InjectionTeller):
         inquiry = self.sources.inquire()
         found = next(filter(None, (obstacle_of(inquiry, inquiry.node(name), {}) for name in self._nodes)), None)
         is_listed = self._are_ready()  # until the node controller notices the silence
-        sentence = (_SILENT if is_listed else STILL_NOT_READY).filled({"name": self._name})
+        sentence: str = (_SILENT if is_listed else STILL_NOT_READY).filled({"name": self._name})
         if found:
             because = _SILENT_BECAUSE if is_listed else _NOT_READY_BECAUSE
             sentence = fitting(because.filled({"name": self._name, "cause": found.cause}), sentence)
