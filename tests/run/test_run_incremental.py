@@ -1,5 +1,6 @@
 """Records that follow changes are the same as records that are made from scratch, under random faults."""
 
+from copy import copy
 from types import SimpleNamespace
 from unittest.mock import patch
 
@@ -10,6 +11,7 @@ from orrery.kernel import SECOND
 from orrery.node.proxy.rules import Destination
 from orrery.node.traffic.forecast import Forecast, ForecastClient
 from orrery.run.diagnosis.faults.control_plane import ControlPlane
+from orrery.run.diagnosis.services.availability import Availability
 from orrery.run.diagnosis.stalls.outages import Outages
 from orrery.run.facts.etcd.quorum import Quorum
 from orrery.run.facts.etcd.timing import TimingAdvice
@@ -25,6 +27,7 @@ FROM_HISTORY = {  # fields that only past events can give
     "pod": {"decision"}, "node": {"ready_since_ns"}, "component": {"since_ns", "reason", "requests", "ignored"},
     "host": set(), "link": set(), "outage": set(), "timing": {"members", "problems"},
 }
+NOT_COMPARED = {"created_ns", "is_starting", "is_assumed", "answering", "silent"}  # of a Service: its past, and order
 
 
 def comparable(store):
@@ -67,9 +70,34 @@ def ways(run):
     ]
 
 
+def availability(store):
+    store.settle()
+    own = (each for each in store.records.values() if each.type == "availability" and not each.is_erring)
+    return {
+        each.service: (each.model_dump(exclude=NOT_COMPARED), {*each.answering}, {*each.silent})
+        for each in own
+    }
+
+
+def misjudged_services(run):
+    """Returns the Services that new projections, which have kept no route, judge differently."""
+    store, known = RecordStore(), run.projections
+    kept = known.availability._reach
+    with patch.object(known.objects, "watch"):
+        reach = services.ServiceReach(run.cluster, known.objects, copy(kept._dependencies))
+    for stored in known.objects.by_key.values():
+        reach._object_changed(SimpleNamespace(time_ns=0), None, stored)
+    judge = Availability(
+        store, run.cluster, known.objects, reach, known.availability._origins, known.control_plane, SimpleNamespace()
+    )
+    judge._update(run.kernel.now_ns)
+    rebuilt = availability(store)
+    return {service for service, followed in availability(run.store).items() if followed != rebuilt.get(service)}
+
+
 def play_and_compare(run, seconds):
     """Returns the types of all records that were compared."""
-    seen = set()
+    seen, behind = set(), set()
     for second in range(run.kernel.now_ns // SECOND, run.kernel.now_ns // SECOND + seconds):
         for frame in range(1, FRAMES + 1):
             run.kernel.run_until(max(run.kernel.now_ns, second * SECOND + frame * SECOND // FRAMES))
@@ -77,6 +105,8 @@ def play_and_compare(run, seconds):
         followed, rebuilt = comparable(run.store), comparable(from_scratch(run))
         followed["timing"] = rebuilt.setdefault("timing", None) and followed["timing"]  # no member may be running
         assert followed == rebuilt, second
+        was_behind, behind = behind, misjudged_services(run)
+        assert not was_behind & behind, second  # what changes without an event is noticed at the next look
         shared = ways(run)
         with patch.object(Forecast, "_open_way", return_value=None):
             assert shared == ways(run), second
