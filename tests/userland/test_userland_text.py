@@ -115,14 +115,16 @@ def test_time_passes_while_a_command_visits_thousands_of_files(command: str) -> 
     assert taken_ns(1_100) > taken_ns(10) == taken_ns(1)
 
 
-def test_time_passes_while_tar_unpacks_many_files() -> None:
-    lab = ShellLab("debian")
-    lab.run("cd /tmp; mkdir a c; cd a; touch $(seq 600); tar cf ../b .")
-    packed_ns = lab.kernel.now_ns
-    assert lab.run("tar xf /tmp/b -C /tmp/c") == (0, "")
-    unpacked_ns = lab.kernel.now_ns
-    lab.run("true")
-    assert unpacked_ns - packed_ns > lab.kernel.now_ns - unpacked_ns
+def test_time_passes_while_tar_unpacks_many_files(monkeypatch: pytest.MonkeyPatch) -> None:
+    def taken_ns(files_at_once: int) -> int:
+        lab = ShellLab("debian")
+        lab.run("cd /tmp; mkdir a c; cd a; touch $(seq 30); tar cf ../b .")
+        with monkeypatch.context() as patched:
+            patched.setattr("orrery.userland.shell.interpreter._FILES_AT_ONCE", files_at_once)
+            assert lab.run("tar xf /tmp/b -C /tmp/c") == (0, "")
+        return lab.kernel.now_ns
+
+    assert taken_ns(10) > taken_ns(500)
 
 
 def test_wildcards_that_match_nothing_cannot_search_without_end() -> None:
