@@ -1,10 +1,13 @@
 """The past is shown, played backward and branched, and a run can be shared as a link or a file."""
 
 import json
+import re
+import zlib
 from pathlib import Path
 
 import pytest
 from browser_stage import Stage
+from playwright.sync_api import WebSocketRoute
 
 pytestmark = pytest.mark.integration
 
@@ -122,6 +125,29 @@ def test_scaling_in_the_past_does_not_change_the_live_run(stage: Stage) -> None:
     stage.advance_until("the branch has one more Pod", lambda: len(stage.pods("web-")) == 4)
     _, live = stage.server.get("/api/object?resource=deployments&namespace=default&name=web")
     assert live["object"]["spec"]["replicas"] == 3
+
+
+@pytest.mark.needs_server("it changes what the page's websocket receives")
+def test_a_branch_that_takes_long_shows_the_time_left_also_on_a_phone(stage: Stage) -> None:
+    def keep_making(line: WebSocketRoute) -> None:
+        def pass_on(text: str | bytes) -> None:
+            frame = json.loads(text if isinstance(text, str) else zlib.decompress(text))
+            for branch in (frame.get("branches") or ())[1:]:
+                branch |= {"state": "making", "progress": 0.3, "left_s": 42}
+            line.send(json.dumps(frame))
+
+        line.connect_to_server().on_message(pass_on)
+
+    stage.page.route_web_socket(re.compile("/ws$"), keep_making)
+    stage.open()
+    stage.advance(5)
+    stage.part("time-bar").focus()
+    stage.page.keyboard.press("Home")
+    stage.part("branch-here").click()
+    stage.wait("the time left is shown", lambda: "About 42 s left." in stage.text("branch-progress"))
+    stage.set_appearance((390, 844), "light", "ko")
+    title, left = (each.bounding_box() for each in stage.part("branch-progress").locator("span").all())
+    assert title["height"] == left["height"], "the title has one line"
 
 
 @pytest.mark.long

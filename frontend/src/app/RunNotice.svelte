@@ -70,7 +70,7 @@
     </p>
   {/if}
   {#each making as branch (branch.id)}
-    <p class="aligned gap-12 pad-6-16" role="status" data-testid="branch-progress">
+    <p class="aligned wrapping gap-8 pad-6-16" role="status" data-testid="branch-progress">
       <span>{isNextAttempt(branch) ? t('exercise.starting') : t('branch.creating', { name: branchName(branch) })}</span>
       {#if branch.progress > 0}<progress value={branch.progress} aria-label={t('branch.making', { percent: Math.floor(branch.progress * 100) })}></progress>
       {:else}<progress aria-hidden="true"></progress>{/if}
