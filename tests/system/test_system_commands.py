@@ -35,7 +35,7 @@ os.write(ends[1], os.read(ends[0], 100))
 """
 TALKATIVE_SERVER = """
 import asyncio, logging, os, click
-from orrery.cli.commands.serve import _until_ended
+from orrery.cli.server_process import _until_ended
 from orrery.server.web.access.log import note
 
 async def serve():

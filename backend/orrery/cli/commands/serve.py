@@ -1,14 +1,8 @@
 """`orrery serve`."""
 
 import asyncio
-import contextlib
-import errno
 import gc
-import os
-import socket
-import sys
 import threading
-from collections.abc import Coroutine
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
@@ -28,15 +22,15 @@ from orrery.cli.options import (
     read_config,
     seed_option,
 )
-from orrery.cli.start_message import log_actions, own_page, tell_addresses, tell_presenter
+from orrery.cli.server_ports import check_ports
+from orrery.cli.server_process import exit_now, exit_soon, run_server
+from orrery.cli.start_message import own_page, tell_addresses, tell_presenter
 from orrery.cli.values import ByteSize, EtcdPorts, HostName, PageUrl, Port
 from orrery.server.branches.first_process import begin as first_process_of_runs
-from orrery.system.background_output import output_in_background
 from orrery.system.browsers import open_in_browser
 from orrery.system.features import require_unix
 from orrery.system.limits import allow_open_files
 from orrery.system.processes import handle_stop_signals
-from orrery.system.sockets import check_free, new_event_loop
 
 if TYPE_CHECKING:
     from orrery.server.remote.machines import ClusterProcesses
@@ -45,7 +39,6 @@ if TYPE_CHECKING:
     from orrery.server.web.worker_files import WorkerFiles
 
 FILE_DESCRIPTORS = 16_384  # the usual 1,024 are too few for a class with its pages and clients
-MAX_EXIT_S = 1.5  # from the signal to the end
 
 
 @click.command()
@@ -135,22 +128,14 @@ def command(
     is open, the main branch runs in real time and responds to clients immediately; other branches wait for a client.
     "fastest" runs as fast as the machine allows.
     """
-    if in_browser:
-        require_unix("--in-browser")
-    if in_browser and not is_class:
-        raise click.UsageError("--in-browser is for a class: add --class, or build a site with 'orrery site'.")
-    if (placement or failure) and not sources:
-        raise click.UsageError("--placement and --failure require your own application: add --from PATH.")
-    if skip and not failure:
-        raise click.UsageError("--skip requires a failure: add --failure NAME.")
-    if sources and (demo or plugins):
-        raise click.UsageError("--from defines its own cluster: omit --demo and --scheduler-plugin.")
+    _check_class(is_class, in_browser)
+    _check_sources(sources, placement, failure, skip, has_own_cluster=demo or bool(plugins))
     host = host or ("0.0.0.0" if is_class else "127.0.0.1")
-    click.get_current_context().call_on_close(handle_stop_signals(_exit))  # until there is a run to save
+    click.get_current_context().call_on_close(handle_stop_signals(exit_now))  # until there is a run to save
     first_process = None if ray else first_process_of_runs()
     cluster_config = read_config(config, plugins)
     members = etcd_ports[: len(cluster_config.etcd_hosts)]
-    _check_ports(host, port, kube_port, members)
+    check_ports(host, port, kube_port, members)
     opening = None
     if sources:
         from orrery.cli.own_files import opening_of
@@ -195,27 +180,32 @@ def command(
         try:
             await serve(
                 seed, cluster_config, options, on_ready=lambda: ready(options), say=partial(click.echo, err=True),
-                on_signal=_exit_soon, on_secret=lambda secret: page.open(tell_presenter(options, secret)),
+                on_signal=exit_soon, on_secret=lambda secret: page.open(tell_presenter(options, secret)),
                 processes=_machines(ray) if ray else None, entrance=entrance,
             )
         except StoreError as error:
             raise click.ClickException(f"{error}.") from None
 
     allow_open_files(FILE_DESCRIPTORS)
-    _run(start(), logs_actions=is_class or public_url is not None or not is_loopback(host))
+    run_server(start(), logs_actions=is_class or public_url is not None or not is_loopback(host))
 
 
-def _check_ports(host: str, port: int, kube_port: int, etcd_ports: tuple[int, ...]) -> None:
-    """Raises ClickException if two servers would use the same port, or a port is in use."""
-    if port == kube_port:
-        raise click.UsageError(
-            f"the page and the Kubernetes API cannot share port {port}: change --port or --kube-port."
-        )
-    for taken, option in ((port, "--port"), (kube_port, "--kube-port")):
-        if taken in etcd_ports:
-            raise click.UsageError(f"{option} and --etcd-ports both use port {taken}: change one of them.")
-    _check_free(host, port, "--port")
-    _check_free(host, kube_port, "--kube-port")
+def _check_class(is_class: bool, in_browser: bool) -> None:
+    if in_browser:
+        require_unix("--in-browser")
+    if in_browser and not is_class:
+        raise click.UsageError("--in-browser is for a class: add --class, or build a site with 'orrery site'.")
+
+
+def _check_sources(
+    sources: tuple[str, ...], placement: int | None, failure: str | None, skip: int, *, has_own_cluster: bool
+) -> None:
+    if (placement or failure) and not sources:
+        raise click.UsageError("--placement and --failure require your own application: add --from PATH.")
+    if skip and not failure:
+        raise click.UsageError("--skip requires a failure: add --failure NAME.")
+    if sources and has_own_cluster:
+        raise click.UsageError("--from defines its own cluster: omit --demo and --scheduler-plugin.")
 
 
 def _worker_files() -> "WorkerFiles":
@@ -233,61 +223,10 @@ def _worker_files() -> "WorkerFiles":
         raise click.ClickException(f"--in-browser: {str(error).rstrip('.')}.") from None
 
 
-def _run(serving: Coroutine[object, object, None], *, logs_actions: bool) -> None:
-    """Serves until a signal ends it. Raises ClickException if the server has to stop."""
-    try:
-        with asyncio.Runner(loop_factory=new_event_loop) as runner:
-            runner.run(_until_ended(serving, logs_actions))
-    except OSError as error:
-        place = f"{error.filename}: " if error.filename else ""
-        raise click.ClickException(f"the server has stopped: {place}{error.strerror or error}.") from None
-
-
 def _machines(address: str) -> "ClusterProcesses":
     from orrery.server.remote.machines import ClusterProcesses
 
     return ClusterProcesses(address)
-
-
-async def _until_ended(serving: Coroutine[object, object, None], logs_actions: bool) -> None:
-    with output_in_background():
-        if logs_actions:
-            log_actions()
-        await serving
-    _exit()  # at once, because freeing a whole cluster takes seconds
-
-
-def _exit_soon() -> None:
-    """Ends the process after MAX_EXIT_S, even if it is still busy."""
-    timer = threading.Timer(MAX_EXIT_S, _exit)
-    timer.daemon = True
-    timer.start()
-
-
-def _exit() -> None:
-    with contextlib.suppress(OSError, ValueError):
-        sys.stdout.flush()
-        sys.stderr.flush()
-    os._exit(0)
-
-
-def _check_free(host: str, port: int, option: str) -> None:
-    """Raises ClickException if the server cannot listen on the address."""
-    try:
-        check_free(host, port)
-    except socket.gaierror:
-        raise click.ClickException(f"--host {host} is not an address of this machine.") from None
-    except PermissionError:
-        other = "one above 1023" if port <= 1023 else "another one"  # Windows reserves ranges for Hyper-V
-        raise click.ClickException(
-            f"this account is not allowed to use port {port}: choose {other} with {option}."
-        ) from None
-    except OSError as error:
-        if error.errno == errno.EADDRINUSE:
-            text = f"port {port} on {host} is in use: stop the other program, or choose another port with {option}."
-        else:
-            text = f"cannot listen on --host {host}: {error.strerror}."
-        raise click.ClickException(text) from None
 
 
 class _OpenOnce:

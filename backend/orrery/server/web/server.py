@@ -71,6 +71,32 @@ class ServerOptions:
     opening: RunDocument | None = None  # or with the inputs of this run
 
 
+class _RealClients:
+    """Makes the kubeconfigs of a server's branches, and the gateway that accepts them."""
+
+    def __init__(self, manager: RunManager, options: ServerOptions, certificate: ServerCertificate) -> None:
+        self._manager, self._options, self._certificate = manager, options, certificate
+        self._secrets = certificate.credentials
+        self.hosts = HostNames(options.host, options.allowed_hosts, options.public_url)
+
+    def kubeconfig(self, name: str, branch: str) -> str:
+        """Returns the kubeconfig of a branch for a client that has reached this server by this name."""
+        address, owner = self.hosts.for_clients(name), self._owner_of(branch)
+        self._certificate.cover(address.strip("[]"))
+        shown = person_certificate(state_folder(), person_name(branch, owner)) if self._options.is_class else None
+        return kubeconfig(f"https://{address}:{self._options.kube_port}", self._secrets, branch, owner, shown)
+
+    def gateway(self, exercises: ExerciseService, people: People) -> Gateway:
+        return Gateway(
+            exercises.for_clients, self._secrets.token, self._owner_of, people.shown, ca_pem=self._secrets.ca_pem,
+            trusts_clusters=not self._options.is_class,
+        )
+
+    def _owner_of(self, branch: str) -> str:
+        branches = self._manager.branches
+        return branches[branch].owner if branch in branches else student_in(branch) or ""
+
+
 def _is_worth_logging(record: logging.LogRecord) -> bool:
     """Filters out uvicorn's errors about the requests that it cancels itself when the server stops."""
     error = record.exc_info[1] if record.exc_info else None
@@ -96,21 +122,7 @@ async def serve(
     manager = RunManager(seed, config, store, options.pace, f"{options.host}:{options.port}",
                          options.checkpoint_memory, processes or RunProcesses(options.first_process),
                          options.run_memory, demo=options.demo, opening=options.opening)
-    hosts = HostNames(options.host, options.allowed_hosts, options.public_url)
     certificate = ServerCertificate(certificate_names(options.host, options.allowed_hosts))
-    secrets = certificate.credentials
-
-    def owner_of(branch: str) -> str:
-        return manager.branches[branch].owner if branch in manager.branches else student_in(branch) or ""
-
-    def kubeconfig_at(name: str, branch: str) -> str:
-        """The kubeconfig of a branch for a client that has reached this server by this name."""
-        address = hosts.for_clients(name)
-        certificate.cover(address.strip("[]"))
-        owner = owner_of(branch)
-        shown = person_certificate(state_folder(), person_name(branch, owner)) if options.is_class else None
-        return kubeconfig(f"https://{address}:{options.kube_port}", secrets, branch, owner, shown)
-
     folder = ClassFolder(
         store.root, options.port, is_class=options.is_class, state=None if temporary else state_folder(), say=say
     )
@@ -119,16 +131,14 @@ async def serve(
     lessons = LessonService(manager, LessonLibrary(options.lessons), classroom, has_class=options.is_class)
     exercises = ExerciseService(manager, lessons, in_browsers=options.worker is not None)
     in_browsers = BrowserAttempts(manager, exercises)
+    clients = _RealClients(manager, options, certificate)
     app = create_api(
-        manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, lessons=lessons, exercise_service=exercises,
-        in_browsers=in_browsers,
+        manager, hosts=clients.hosts, people=people, kubeconfig=clients.kubeconfig, lessons=lessons,
+        exercise_service=exercises, in_browsers=in_browsers,
     )
     add_page(app, options.worker)
     add_openapi(app)
-    gateway = Gateway(
-        exercises.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,
-        trusts_clusters=not options.is_class,
-    )
+    gateway = clients.gateway(exercises, people)
     kube_app = WaitingApp()
     kube = kubernetes_server(kube_app, certificate)
     servers = (entrance.server, kube)
