@@ -7,6 +7,8 @@ from typing import Any
 import pytest
 from apiserver_lab import Lab, pod
 
+from orrery.machinery.resources import RESOURCES
+
 CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims"
 VOLUMES = "/api/v1/persistentvolumes"
 CLASSES = "/apis/storage.k8s.io/v1/storageclasses"
@@ -100,3 +102,32 @@ def test_an_undecodable_value_in_etcd_is_named_in_the_error_and_affects_only_its
     lab.run(lab.server().etcd.delete(key.encode()))
     lab.settle()
     assert len(lab.ok("GET", "/api/v1/namespaces/default/pods")["items"]) == 1
+
+
+@pytest.mark.parametrize("overwrites", [False, True])
+def test_the_servers_own_loops_go_on_when_values_of_any_kind_are_undecodable(overwrites: bool) -> None:
+    lab = Lab()
+    lab.ok("POST", "/apis/apiregistration.k8s.io/v1/apiservices", {
+        "metadata": {"name": "v1.example.com"},
+        "spec": {
+            "group": "example.com", "version": "v1", "groupPriorityMinimum": 1, "versionPriority": 1,
+            "service": {"namespace": "default", "name": "absent"},
+        },
+    })
+    lab.settle()
+    stored = [key for kind in lab.server().cacher.kinds.values() for key in kind.objects]
+    new = [each.key("default" if each.namespaced else "", "junk") for each in RESOURCES]
+    keys = stored if overwrites else new
+    for key in keys:
+        lab.run(lab.server().etcd.put(key.encode(), b"junk"))
+    lab.settle(40)
+    lab.server().process.crash()
+    lab.server().process.start()
+    before = lab.kernel.steps
+    lab.settle(10)
+    assert lab.kernel.steps - before < 10_000, "a loop does not wait between its attempts"
+    for key in keys:
+        lab.run(lab.server().etcd.delete(key.encode()))
+    lab.settle(5)
+    assert not lab.kernel.faults.bugs
+    lab.ok("GET", "/apis/rbac.authorization.k8s.io/v1/clusterroles/view")

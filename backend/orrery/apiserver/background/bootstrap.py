@@ -36,6 +36,7 @@ from orrery.machinery.resources import (
     by_kind,
 )
 from orrery.machinery.serving import api_services
+from orrery.machinery.wire import StatusError
 from orrery.machinery.writing.defaults import apply_defaults
 
 SYSTEM_NAMESPACES = ("default", "kube-system", "kube-public", "kube-node-lease")
@@ -68,7 +69,7 @@ async def run(
                 checked_ns = registry.process.now_ns
                 await _restore_flow_control(registry)
             await registry.process.kernel.parking.pause(config.endpoint_interval_ns)
-        except EtcdError as error:
+        except (EtcdError, StatusError) as error:
             registry.process.log(f"bootstrap-controller: {error.message}", "error")
             await sleep(RETRY_NS)
 

@@ -125,7 +125,7 @@ class AggregatedApis:
             await sleep(RETRY_NS if self._registry.kinds.silent else CHECK_NS)
             try:
                 await self._update()
-            except EtcdError as error:  # the next check tries again
+            except (EtcdError, StatusError) as error:  # the next check tries again
                 self._registry.process.log(f"{APISERVICES.plural}: {error.message}", "error")
 
     async def _update(self) -> None:

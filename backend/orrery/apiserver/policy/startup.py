@@ -22,11 +22,13 @@ _AT_ONCE = 100  # etcd allows 128 operations in one transaction
 
 
 async def ensure(registry: ObjectRegistry, uploads: Sequence[Document]) -> None:
-    """Returns when the server's watch cache has all default roles and bindings."""
+    """Returns when the server's watch cache has all default roles and bindings. Raises StatusError."""
     wanted = [*default_objects(), *_uploaded(uploads)]
     for start in range(0, len(wanted), _AT_ONCE):
         part = wanted[start : start + _AT_ONCE]
         while lacking := [one for one in part if _known(registry, *one) is None]:
+            for resource, _ in lacking:
+                registry.cacher.require_readable(resource)  # if an unreadable value has its key, it cannot be created
             objects = [(resource, _identified(registry, resource, obj)) for resource, obj in lacking]
             await registry.cacher.wait_fresh(await registry.storage.create_all(objects, quiet=True))
     for resource, obj in wanted:

@@ -293,11 +293,15 @@ class Cacher:
         found = self._cache_of(resource).objects.get(resource.key(namespace, name))
         return None if found is None else resource.served(found)
 
+    def require_readable(self, resource: Resource) -> None:
+        """Raises StatusError 500 if an object of a kind cannot be read."""
+        for error in self._cache_of(resource).unreadable.values():
+            raise error.with_traceback(None)  # otherwise its traceback would grow each time
+
     def listed(self, resource: Resource, namespace: str = "") -> list[Document]:
         """All objects of a kind, or of one namespace, ordered by key. Raises StatusError 500 if one of the kind cannot
         be read."""
-        for error in self._cache_of(resource).unreadable.values():
-            raise error
+        self.require_readable(resource)
         return self.readable(resource, namespace)
 
     def readable(self, resource: Resource, namespace: str = "") -> list[Document]:
@@ -312,9 +316,8 @@ class Cacher:
 
     def indexed(self, resource: Resource, function: IndexFunction, value: str) -> list[Document]:
         """Like ``listed``, for the objects for which an index function gives this value."""
+        self.require_readable(resource)
         cache = self._cache_of(resource)
-        for error in cache.unreadable.values():
-            raise error
         return [resource.served(cache.objects[key]) for key in sorted(cache.indexes.keys(function, value))]
 
     def size(self, resource: Resource) -> tuple[int, int]:

@@ -87,8 +87,8 @@ def _object(key: str, value: bytes) -> Document:
     """The object in a value. Raises StatusError 500 if it is not one."""
     try:
         obj: Any = orjson.loads(value)
-    except orjson.JSONDecodeError:
-        problem = problem_of(value.decode(errors="replace")) or "invalid UTF-8"
+    except orjson.JSONDecodeError as error:
+        problem = problem_of(value.decode(errors="replace")) or error.msg
         reason = f"couldn't get version/kind; json parse error: {problem}"
     else:
         metadata = obj.get("metadata") if isinstance(obj, dict) else None
