@@ -104,7 +104,7 @@ def test_a_result_of_jq_counts_for_each_filter_that_it_passes(monkeypatch: pytes
 @pytest.mark.parametrize("command", [
     "tar cf b {}", "find {}", "ls -R {}", "du {}", "grep -r x {}", "cp -r {} c", "chmod -R 755 {}", "rm -rf {}",
     "ls -ld {}", "stat {}", "touch {}", "mkdir -p {}", "rmdir {}", "mv {} c", "ln -s {} c", "truncate -s 0 {}",
-    "gzip {}",
+    "gzip {}", "echo | tee {}",
 ])
 def test_time_passes_while_a_command_visits_thousands_of_files(command: str) -> None:
     def taken_ns(times: int) -> int:
@@ -115,13 +115,14 @@ def test_time_passes_while_a_command_visits_thousands_of_files(command: str) -> 
     assert taken_ns(1_100) > taken_ns(10) == taken_ns(1)
 
 
-def test_time_passes_while_tar_unpacks_many_files(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("command", ["tar xf /tmp/b -C /tmp/c", "seq 30 | awk '{ print > $1 }'"])
+def test_time_passes_while_a_command_writes_many_files(command: str, monkeypatch: pytest.MonkeyPatch) -> None:
     def taken_ns(files_at_once: int) -> int:
         lab = ShellLab("debian")
         lab.run("cd /tmp; mkdir a c; cd a; touch $(seq 30); tar cf ../b .")
         with monkeypatch.context() as patched:
             patched.setattr("orrery.userland.shell.interpreter._FILES_AT_ONCE", files_at_once)
-            assert lab.run("tar xf /tmp/b -C /tmp/c") == (0, "")
+            assert lab.run(command) == (0, "")
         return lab.kernel.now_ns
 
     assert taken_ns(10) > taken_ns(500)

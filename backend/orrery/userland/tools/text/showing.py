@@ -66,10 +66,15 @@ async def _pager(job: TextJob) -> None:
 
 @text_tool("-a|--append")
 async def _tee(job: TextJob) -> None:
-    writers = [job.print, *(job.writer(path, append="append" in job.given) for path in job.given.rest)]
+    writers = []
+    for path in job.given.rest:
+        await job.shell.visit_files()
+        writers.append(job.writer(path, append="append" in job.given))
     for source in job.sources(()):
         while piece := await source.piece():
+            job.print(piece)
             for write in writers:
+                await job.shell.visit_files()
                 write(piece)
 
 

@@ -140,6 +140,7 @@ class _Run:
         if target is None:
             return self._job.print(text)
         if (path := values.text(target)) not in self._outputs:
+            await self._job.shell.visit_files()
             self._outputs[path] = self._job.writer(path, append=mode == ">>")
         self._outputs[path](text)
         await self._job.work(10)
