@@ -263,6 +263,15 @@ def test_a_worker_crashes_and_returns():
     """)
 
 
+def test_only_a_worker_that_was_off_boots_when_all_is_repaired():
+    cluster = shop()
+    others = [name for name in cluster.simulation.kernel.hosts if name != "worker-1"]
+    cluster.fault("partition", 5, groups=[["worker-1"], others])
+    cluster.fault("crash-host", 5, host="worker-2")
+    cluster.fault("heal-all", 10)
+    assert "Power on | worker-N has power again and boots." in cluster.transcript()
+
+
 def test_a_zone_is_cut_off_and_returns_in_time():
     cluster = shop()
     cluster.fault("isolate-zone", 60, zone="zone-b")

@@ -76,15 +76,15 @@ class ReturningNodesTeller(InjectionTeller):
         return all(condition_is_true(self.sources.node(name) or {}, "Ready") for name in self._nodes)
 
     def _opening(self) -> StepText:
-        if any(name in self.fault.before.off for name in self._nodes):
+        if off := [name for name in self._nodes if name in self.fault.before.off]:
             return StepText(
                 "opening", localized("Power on", "전원 켜짐"),
                 localized(
                     "{name} has power again and boots. No container has survived.",
                     "{name}에 전원이 들어와 부팅합니다. 살아남은 컨테이너는 없습니다.",
-                    name=self._name,
+                    name=self.fault.place(off),
                 ),
-                about=self._about,
+                about=[f"host:{name}" for name in off],
             )
         return StepText(
             "opening", localized("Reconnected", "연결 복구"),
