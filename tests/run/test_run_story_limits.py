@@ -13,7 +13,7 @@ from orrery.run.menus.catalogue.subject import ClusterView
 from orrery.run.menus.clicks import Click
 from orrery.run.narration.stories.following import MOST_FOLLOWED, STORIES_KEPT
 from orrery.run.narration.stories.story import MOST_STEPS
-from orrery.run.narration.stories.wording import LONGEST_KOREAN, LONGEST_TITLE
+from orrery.run.narration.stories.wording import LONGEST_KOREAN, LONGEST_TITLE, as_sentence
 
 pytestmark = pytest.mark.integration
 
@@ -149,3 +149,8 @@ def test_a_lost_node_is_not_credited_with_pods_that_were_deleted_for_another_rea
     cluster.run("kubectl scale deployment web --replicas=0")
     cluster.wait(10)
     assert cluster.transcript(-2).endswith("so nothing there needs replacing.\ndone")
+
+
+def test_a_name_at_the_beginning_of_a_sentence_keeps_its_case():
+    assert as_sentence("web-bcdfg stays in the state Pending") == "web-bcdfg stays in the state Pending."
+    assert as_sentence("the Pod web-0 waits") == "The Pod web-0 waits."

@@ -14,6 +14,7 @@ TAINT_EVICTION = localized("Taint eviction controller", "테인트 축출 컨트
 DELETED = localized("deleted {what}", "{what}(을/를) 삭제했습니다", what="")
 
 LONGEST = 48
+_NAME_FIRST = re.compile(r"[a-z]+[-/\d]")
 _HASH = re.compile(r"-[a-z0-9]{8,10}(-[a-z0-9]{5})$")
 _ROLES = {
     "kube-apiserver": API_SERVER,
@@ -43,6 +44,11 @@ def cut(text: str, most: int = LONGEST) -> str:
 def pod_name(name: str) -> str:
     """Without its namespace and the hash of its ReplicaSet."""
     return cut(_HASH.sub(r"\1", name.rpartition("/")[2]))
+
+
+def capitalized(text: str) -> str:
+    """Returns English text with a capital letter, unless it begins with a name such as worker-2 or kube-proxy."""
+    return text if _NAME_FIRST.match(text) else text[:1].upper() + text[1:]
 
 
 def object_name(path: str) -> str:

@@ -12,6 +12,7 @@ from orrery.records.base import Words
 from orrery.run.diagnosis.chains import autoscalers, nodes, objects, pods, workloads
 from orrery.run.diagnosis.chains.inquiry import WhyInquiry
 from orrery.run.diagnosis.chains.link import ChainLink, reported
+from orrery.run.words.names import capitalized
 from orrery.run.words.reasons.objects import with_next_attempt
 
 MOST_CANDIDATES = 10  # that are examined for one link: replicas fail alike
@@ -89,7 +90,7 @@ def in_sentences(chain: Sequence[ChainLink]) -> Words:
     rest = [*rest[:1], *rest[1:][-1:]]
     english = [first, "; ".join(each.removesuffix(".") for each in rest)]
     return Words(
-        en=" ".join(_sentence(_INNER_STOP.sub(_as_semicolon, each[0].upper() + each[1:])) for each in english if each),
+        en=" ".join(_sentence(_INNER_STOP.sub(_as_semicolon, capitalized(each))) for each in english if each),
         ko=" ".join(_sentence(in_korean(each)) for each in (first, *rest)),
     )
 

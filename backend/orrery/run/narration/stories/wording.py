@@ -7,7 +7,7 @@ from orrery.kernel import SECOND, LocalizedText, in_korean, localized
 from orrery.machinery.objects import Object, name_of, uid_of
 from orrery.run.diagnosis.causes.sentences import listed
 from orrery.run.words.durations import MINUTES, SECONDS
-from orrery.run.words.names import cut, pod_name
+from orrery.run.words.names import capitalized, cut, pod_name
 
 # In characters. A sentence with short names has about 110.
 LONGEST_SENTENCE, LONGEST_KOREAN, LONGEST_BACKGROUND = 140, 110, 260
@@ -38,7 +38,7 @@ def both(first: str, second: str) -> str:
 def as_sentence(clause: str) -> LocalizedText:
     """Returns a clause with a capital letter and a full stop."""
     english, korean = clause.removesuffix("."), in_korean(clause).removesuffix(".")
-    return LocalizedText.of(f"{english[:1].upper()}{english[1:]}.", f"{korean}.")
+    return LocalizedText.of(f"{capitalized(english)}.", f"{korean}.")
 
 
 def short(name: str) -> str:
