@@ -272,7 +272,7 @@ class ContainerFiles(Space, FileSystem):
             return True
         if any(name.startswith(f"{path}/") for name in (*self._given, *self._locked, *dict(self._mounts))):
             return True
-        if any(name.startswith(f"{rest}/") for name in (*folder, *folder.links)):
+        if folder.names_in(rest) or any(name.startswith(f"{rest}/") for name in folder.links):
             return True
         return path[1:] in TOP or path[1:] in USUAL
 
@@ -433,9 +433,9 @@ class ContainerFiles(Space, FileSystem):
             return there[0].entries(there[1])
         begin = path if path == "/" else f"{path}/"
         names = [
-            f"{where}{name[len(part):]}"
-            for where, folder in (*self._mounts, ("", self._own)) for part in (self._rules.parts.get(where, ""),)
-            for name in folder if name.startswith(part)
+            f"{begin}{name}"
+            for where, folder in (*self._mounts, ("", self._own)) if begin.startswith(f"{where}/")
+            for name in folder.names_in(self._rules.parts.get(where, "") + begin[len(where):-1])
         ]
         names += [*self._given, *self._links, *self._locked, *self._twins, *dict(self._mounts)]
         names += [f"/{name}" for name in (*TOP, *USUAL) if self._place(f"/{name}")[1] == f"/{name}"]

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.userland.files.identity import FilePermissions
+from orrery.userland.files.tree import FileTree
 
 
 class MountedFolder(NamedTuple):
@@ -63,13 +64,13 @@ def appended_text(before: str, text: str) -> str:
     return partial_text(end[-MAX_CHARACTERS:], size_of(before) + size_of(text))
 
 
-class Folder(dict[str, str | None]):
+class Folder(FileTree):
     """By path within the folder: a file's text; None where it is a folder itself. ``access``: owners and permissions
     that differ from the usual; "" is the folder itself. ``in_memory``: it takes memory, at most ``limit_bytes``.
     ``capacity_bytes``: the size of its own file system; 0: it is on the machine's disk."""
 
     def __init__(self, content: Mapping[str, str | None] | None = None, top: FilePermissions = OPEN) -> None:
-        super().__init__(content or {})
+        super().__init__(content)
         self.access: dict[str, FilePermissions] = {"": top}
         self.links: dict[str, str] = {}  # by path, where they point
         self.changed_ns: dict[str, int] = {}
@@ -106,7 +107,7 @@ class Folder(dict[str, str | None]):
         if name not in self and len(self) >= MAX_ENTRIES:
             return False
         more = len(text or "") - (len(self.get(name) or "") if name in self else -len(name))
-        return more <= 0 or sum(map(len, self)) + sum(map(len, filter(None, self.values()))) + more <= MAX_STORED
+        return more <= 0 or self.stored_characters + more <= MAX_STORED
 
     def rounded(self, size: int) -> int:
         """The space that a file of this size takes."""
