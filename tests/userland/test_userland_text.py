@@ -115,7 +115,7 @@ def test_time_passes_while_a_command_visits_thousands_of_files(command: str) -> 
     assert taken_ns(1_100) > taken_ns(10) == taken_ns(1)
 
 
-@pytest.mark.parametrize("command", ["tar xf /tmp/b -C /tmp/c", "seq 30 | awk '{ print > $1 }'"])
+@pytest.mark.parametrize("command", ["tar xf /tmp/b -C /tmp/c", "mv /tmp/a /tmp/c", "seq 30 | awk '{ print > $1 }'"])
 def test_time_passes_while_a_command_writes_many_files(command: str, monkeypatch: pytest.MonkeyPatch) -> None:
     def taken_ns(files_at_once: int) -> int:
         lab = ShellLab("debian")

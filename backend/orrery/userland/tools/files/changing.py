@@ -120,8 +120,9 @@ def _inherit(call: ToolCall, status: FileStatus, target: str, *, is_new: bool) -
 @operand_tool(f"{_PLACING} -n|--no-clobber -u|--update", least=1)
 async def mv(call: ToolCall) -> None:
     for source, target in _pairs(call):
-        await call.shell.visit_files()
         old, new = call.path(source), call.path(target)
+        for _ in call.files.walk(old):  # the simulation moves a folder's files one by one
+            await call.shell.visit_files()
         if call.files.stat(old, follow=False) is None:
             problem = "" if move_program(call.shell, old, new) else call.files.why_not(old)
             call.check(problem, f"cannot stat '{source}'", f"can't rename '{source}'")
