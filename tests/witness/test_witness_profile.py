@@ -66,6 +66,12 @@ def test_a_node_that_falls_silent_again_is_not_called_not_ready_while_it_is_list
 
 
 @pytest.mark.integration
+def test_a_pod_has_a_reason_while_its_kubelet_waits_to_watch_again():
+    faults = script("0 crash-host cp-3 65", "3 click-force-drain worker-1 0", "6 crash-host cp-2 0")
+    assert profile.run(830007, 3, faults).broken == ()
+
+
+@pytest.mark.integration
 def test_a_control_plane_that_is_cut_off_is_no_outage_while_old_rules_work():
     outcome = profile.run(5159, 1, script("0 isolate cp-1 65"))
     assert outcome.broken == () and outcome.facts["requests"] > 100 and outcome.facts[profile.OUTAGES] == 0

@@ -130,6 +130,7 @@ class Informer:
         self.rewinds = 0  # how often that has gone back, after a restore of etcd
         self.error_prefix = f"watch of {resource.plural}"  # in the log
         self.logs_every_error = False  # also that the server cannot be reached
+        self.on_back_off: Callable[[int | None], object] = lambda due_ns: None  # after an error; None when it ends
         self._api = api
         self._process = api.process
         self._namespace = namespace
@@ -199,12 +200,16 @@ class Informer:
                 self._process.log(f"{self.error_prefix}: {error}", level="warning")
                 relist = relist or ("the list was refused" if not self.has_synced else "")
             except StreamEnded:
-                pass  # the server ends every watch after some time: continue from the last version
+                await sleep(self._next_back_off_ns())
+                continue  # the server ends every watch after some time: continue from the last version
             except (RpcError, TimeoutExpired) as error:
                 lost = self._process.kernel.cause.parent  # the cause of the next request is what broke the connection
                 if self.logs_every_error or isinstance(error, TlsError):
                     self._process.log(f"{self.error_prefix}: {error}", level="warning")
-            await self._back_off()
+            wait_ns = self._next_back_off_ns()
+            self.on_back_off(self._process.now_ns + wait_ns)
+            await sleep(wait_ns)
+            self.on_back_off(None)
 
     async def _list(self, relisted: str) -> None:
         items, version = await self._api.list(
@@ -271,13 +276,13 @@ class Informer:
         handler(*objects)
         self._process.kernel.cause = cause
 
-    async def _back_off(self) -> None:
+    def _next_back_off_ns(self) -> int:
         now_ns = self._process.now_ns
         if now_ns - self._failed_ns > BACKOFF_FORGOTTEN_NS:
             self._backoff_ns = 0
         self._failed_ns = now_ns
         self._backoff_ns = min(max(2 * self._backoff_ns, BACKOFF_FIRST_NS), MAX_BACKOFF_NS)
-        await sleep(self._backoff_ns + self._process.random.below(self._backoff_ns))
+        return self._backoff_ns + self._process.random.below(self._backoff_ns)
 
 
 def field_of(obj: Mapping[str, Any], *path: str) -> str:

@@ -10,6 +10,7 @@ from orrery.controllers.reasons import SyncFailed
 from orrery.kernel import SECOND
 from orrery.machinery.objects import Object, condition_is_true, dig, is_deleting, node_name_of, pod_is_ready, uid_of
 from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, LEASES, NODES, PODS, STATEFULSETS
+from orrery.node.kubelet.reasons import WatchBackOff
 from orrery.run.diagnosis.chains.following import chain_of
 from orrery.run.diagnosis.chains.inquiry import WhyInquiry
 from orrery.run.facts.objects.stored import Stored
@@ -67,7 +68,7 @@ class ReasonWitness:
         ref = ObjectRef(stored.resource.kind, stored.namespace, stored.name, uid_of(stored.document))
         for report in self._run.projections.reports.about(ref, inquiry.at_ns):
             is_history = report.controller == "eviction"  # the API server does not learn that a drain has ended
-            is_history |= isinstance(report.reason, SyncFailed) and report.reason.due_ns > inquiry.at_ns
+            is_history |= isinstance(report.reason, SyncFailed | WatchBackOff) and report.reason.due_ns > inquiry.at_ns
             if report.reason.outlook != "settled" and inquiry.silences.holds(report, inquiry.at_ns) and not is_history:
                 yield "ReasonEnds", stored, f"is well, but {report.source} still reports {report.reason}"
 

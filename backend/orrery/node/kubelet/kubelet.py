@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.client import ApiClient, EventRecorder, Informer
+from orrery.client.reasons import ObjectRef
 from orrery.client.reporter import Reporter
 from orrery.kernel import SECOND, Call, Process, RpcFailure, sleep
 from orrery.machinery.objects import (
@@ -18,7 +19,7 @@ from orrery.machinery.objects import (
     pod_is_terminal,
     uid_of,
 )
-from orrery.machinery.resources import PODS, SERVICES
+from orrery.machinery.resources import NODES, PODS, SERVICES
 from orrery.machinery.time import format_nano_time
 from orrery.node.containerd.log import Log
 from orrery.node.containerd.machine import Machine
@@ -45,7 +46,7 @@ from orrery.node.kubelet.pods.preemption import PREEMPTED, make_room, no_room
 from orrery.node.kubelet.pods.status_manager import StatusManager
 from orrery.node.kubelet.pods.tracked import TrackedPod
 from orrery.node.kubelet.pods.worker import PodWorker
-from orrery.node.kubelet.reasons import POD_WORKERS
+from orrery.node.kubelet.reasons import POD_WATCH, POD_WORKERS, WatchBackOff
 from orrery.node.kubelet.registration.agent import NodeAgent
 from orrery.node.kubelet.registration.client_certificate import ClientCertificate
 from orrery.node.kubelet.registration.shutdown import NOT_READY, ShutdownManager
@@ -130,6 +131,8 @@ class Kubelet:
             config=config,
         )
         self._pods = Informer(api, PODS, field_selector=f"spec.nodeName={config.node_name}")
+        watch, node = Reporter(process, POD_WATCH), ObjectRef(NODES.kind, "", config.node_name)
+        self._pods.on_back_off = lambda due_ns: watch.report(node, None if due_ns is None else WatchBackOff(due_ns))
         self._static = StaticPods(basics, api, machine, self._pods)
         self._manifests = ManifestPods(
             self, machine, self._static.runner, self._pods,

@@ -3,7 +3,7 @@
 from orrery.client.reasons import Reason, reason
 
 # The kubelet's loops that give reasons.
-POD_WORKERS, REGISTRATION, EVICTION_MANAGER = "pod-workers", "registration", "eviction-manager"
+POD_WORKERS, POD_WATCH, REGISTRATION, EVICTION_MANAGER = "pod-workers", "pod-watch", "registration", "eviction-manager"
 
 # -- about a Pod
 
@@ -93,6 +93,13 @@ class RegistrationFailed(Reason):
     outlook = "blocked"
 
 
+@reason("WatchBackOff")
+class WatchBackOff(Reason):
+    """The kubelet's watch of its Pods has failed, and it tries again at `due_ns`."""
+
+    due_ns: int
+
+
 @reason("NodeDeleted")
 class NodeDeleted(Reason):
     """A kubelet registers its Node only when it starts."""
@@ -123,4 +130,4 @@ class PressureHeld(Reason):
 
 StartReason = ImagePulling | StartFailed | VolumesAwaited | RestartBackOff | InitAwaited | HookAwaited | ProbeAwaited
 StopReason = StopAwaited | RuntimeFailed
-OwnNodeReason = RegistrationFailed | NodeDeleted | ResourceShort | PressureHeld
+OwnNodeReason = RegistrationFailed | WatchBackOff | NodeDeleted | ResourceShort | PressureHeld

@@ -15,7 +15,7 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.machinery.resources import NODES, PODDISRUPTIONBUDGETS
-from orrery.node.kubelet.reasons import NodeDeleted, PressureHeld, RegistrationFailed, ResourceShort
+from orrery.node.kubelet.reasons import NodeDeleted, PressureHeld, RegistrationFailed, ResourceShort, WatchBackOff
 from orrery.run.diagnosis.chains.inquiry import WhyInquiry
 from orrery.run.diagnosis.chains.link import ChainLink, caused, reported, title, unknown
 from orrery.run.diagnosis.faults.control_plane import CONTROLLERS, KUBELET
@@ -59,6 +59,12 @@ def why_silent(inquiry: WhyInquiry, node: Object) -> list[ChainLink]:
     if causes := inquiry.silences.of_kubelet(name_of(node), inquiry.at_ns):
         links.append(caused(localized("the kubelet cannot report", "kubelet이 상태를 보고하지 못합니다"), causes))
     return links
+
+
+def why_uninformed(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
+    """Returns why a Pod's kubelet does not learn of changes to it; nothing if it does."""
+    report = inquiry.report(inquiry.node(node_name_of(pod)), WatchBackOff)
+    return [] if report is None else [reported(report)]
 
 
 def why_no_runtime(inquiry: WhyInquiry, node: str) -> list[ChainLink]:

@@ -58,7 +58,7 @@ def _terminating(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
     if no_runtime := nodes.why_no_runtime(inquiry, node_name_of(pod)):
         return [ChainLink(stays), *no_runtime]
     report = inquiry.report(pod, StopAwaited, RuntimeFailed)
-    return [ChainLink(stays) if report is None else reported(report)]
+    return [ChainLink(stays), *nodes.why_uninformed(inquiry, pod)] if report is None else [reported(report)]
 
 
 def _ended(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:

@@ -73,6 +73,8 @@ def of_pod(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
     if pod_is_ready(pod):
         trouble = _memory(inquiry, pod) or _hung(inquiry, pod) or [*restarts.last(inquiry, pod), *wrong]
         return trouble or _well(inquiry, pod)
+    if not statuses(pod) and (uninformed := nodes.why_uninformed(inquiry, pod)):
+        return uninformed
     return wrong or _unready(pod)
 
 

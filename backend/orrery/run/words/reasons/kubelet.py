@@ -94,6 +94,13 @@ def of_own_node(reason: reasons.OwnNodeReason, name: str) -> str:
                 "Pods to run",
                 "{name}의 kubelet이 시작되었지만 API 서버에 등록하지 못해 어떤 Pod를 실행할지 알지 못합니다", name=name,
             )
+        case reasons.WatchBackOff(due_ns):
+            return localized(
+                "the kubelet of {name} has lost its watch on the API server, and learns of changes to its Pods only "
+                "when it tries again at {time}",
+                "{name}의 kubelet은 API 서버에 대한 watch가 끊겨, {time}에 다시 연결해야 Pod의 변경을 알 수 있습니다",
+                name=name, time=clock(due_ns),
+            )
         case reasons.NodeDeleted():
             return localized(
                 "{name} was deleted and nothing has crashed, but a kubelet registers its Node only once, so it has to "
