@@ -6,7 +6,9 @@ RUN python -m venv /opt/orrery
 COPY requirements/run.txt requirements/site.txt requirements/
 # site.txt is Node, for `orrery site` and `--in-browser`. They also use the environment's pip.
 RUN /opt/orrery/bin/pip install --no-deps --require-hashes -r requirements/run.txt -r requirements/site.txt
-COPY pyproject.toml hatch_build.py README.md LICENSE ./
+COPY pyproject.toml hatch_build.py README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md LICENSE ./
+COPY docs docs
+COPY examples examples
 COPY frontend frontend
 COPY static static
 COPY backend backend

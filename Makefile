@@ -24,7 +24,7 @@ export PYTHONDONTWRITEBYTECODE :=
 .DEFAULT_GOAL := help
 .PHONY: help run test test-integration test-long test-share test-python test-frontend test-browser setup check check-python \
         check-frontend pythons kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos fuzz \
-        mutants mutants-random api-fuzz equivalence atlas frames film docs pictures lock wheels lowest browser clean
+        mutants mutants-random api-fuzz equivalence atlas frames film docs pictures dist lock wheels lowest browser clean
 
 help: ## list these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -135,11 +135,20 @@ frames: $(VENV)/dev.stamp browser ## save and measure the frame of every step of
 film: $(VENV)/dev.stamp browser ## film the steps of lessons and scenes, and save a strip of frames for each (ARGS="lecture --steps 8 10")
 	$(PY) tests/browser/step_films.py $(ARGS)
 
-docs: $(VENV)/dev.stamp ## generate the manual's scene list and configuration reference, and copy the add-ons to examples/
-	$(PY) tests/repository/generated_pages.py
+docs: $(VENV)/dev.stamp ## generate the manual's references of scenes, configuration and HTTP, and copy the add-ons to examples/
+	PYTHONPATH=tests/support $(PY) tests/repository/generated_pages.py
 
 pictures: $(VENV)/dev.stamp browser ## generate the pictures for the README and the tour
 	$(PY) tests/browser/manual_pictures.py
+
+VERSION = $(shell $(PY) -c 'import orrery; print(orrery.__version__)')
+
+dist: $(VENV)/dev.stamp ## build the wheel, the source package, the zipped site and the lecture as one file (needs Chrome or Chromium)
+	rm -rf dist build/dist
+	$(PY) -m hatchling build --directory dist
+	$(BIN)/orrery site build/dist/orrery-site
+	$(PY) -m zipfile --create dist/orrery-$(VERSION)-site.zip build/dist/orrery-site
+	$(BIN)/orrery lesson export lecture dist/orrery-$(VERSION)-lecture.html
 
 lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
 	for extra in "run" "dev --extra dev"; do set -- $$extra; name=$$1; shift; \

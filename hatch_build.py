@@ -33,6 +33,7 @@ FRONTEND = ROOT / "frontend"
 BUNDLE = ROOT / "static" / "build"
 SCHEMAS = ROOT / "backend" / "orrery" / "machinery" / "data"
 EXTRACTOR = ROOT / "backend" / "orrery" / "machinery" / "extract.py"
+MANUAL = ("docs", "examples", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "frontend/README.md")
 STAMP = ".stamp"
 LOG = Path("build", "install.log")
 OLDEST_PYTHON = (3, 11)
@@ -71,13 +72,15 @@ def get_metadata_hook() -> type:
 
 
 class BuildHook(BuildHookInterface):  # type: ignore[type-arg]
-    """Makes the bundle and the schemas, and puts the bundle into wheels."""
+    """Makes the bundle and the schemas, and puts the bundle and the manual into wheels."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         make_schemas()
         make_bundle()
-        if version != "editable":  # an editable install reads static/ where it stands
+        if version != "editable":  # an editable install reads these in the checkout
             build_data["force_include"][str(ROOT / "static")] = "orrery/static"
+            for name in MANUAL:
+                build_data["force_include"][str(ROOT / name)] = f"orrery/manual_sources/{name}"
 
 
 def make_bundle() -> None:
@@ -158,7 +161,7 @@ def diagnosis(output: str, tool: str) -> str:
             f"{registry} cannot be reached or is filtered: check your connection, set a proxy with "
             f"{setting('HTTPS_PROXY', 'URL')}, or choose a mirror with {setting(mirror, 'URL')}"
         )
-    return f"{tool} failed: check the requirements in docs/reference/systems.md"
+    return f"{tool} failed: see docs/start/troubleshooting.md"
 
 
 def python_remedy() -> str:

@@ -1,4 +1,4 @@
-"""A class behind a real nginx with TLS and a path, set up by the recipe of docs/guides/proxy.md."""
+"""A class behind a real nginx with TLS and a path, set up by the recipe of docs/teaching/large-class.md."""
 
 import shlex
 from collections.abc import Iterator
@@ -17,7 +17,8 @@ from orrery.bench.ports import free_port
 from orrery.server.web.pki import credentials
 
 NAME = "class.localhost"  # Chromium takes it for this machine, and the server does not
-RECIPE = dict(BLOCK.findall((ROOT / "docs" / "guides" / "proxy.md").read_text()))
+GUIDE = (ROOT / "docs" / "teaching" / "large-class.md").read_text()
+RECIPE = dict(BLOCK.findall(GUIDE.partition("## Behind a proxy")[2].partition("\n## ")[0]))
 TO_ITS_END = """fetch('api/lesson', {
   method: 'POST', headers: {'content-type': 'application/json'}, body: '{"action": "seek"}',
 }).then((answer) => answer.ok)"""

@@ -31,9 +31,9 @@ def orrery_check(*arguments, text="", folder=ROOT, **environment):
 
 
 @pytest.mark.integration
-def test_the_readme_shows_real_output():
-    (shown,) = blocks_of(ROOT / "README.md", "output")
-    (command,) = (each for each in blocks_of(ROOT / "README.md", "sh") if each.startswith("orrery check"))
+def test_the_guide_shows_real_output():
+    guide = ROOT / "docs/workloads/check.md"
+    (shown,), command = blocks_of(guide, "output"), blocks_of(guide, "sh")[0]
     printed = iter(orrery_check(*shlex.split(command)[2:]).stdout.splitlines())
     assert [line for line in shown.splitlines() if line not in ("", "...") and line not in printed] == []
 
@@ -122,7 +122,7 @@ def test_a_released_report_in_utf_16_is_a_baseline(tmp_path):
 
 @pytest.mark.integration
 def test_the_workflow_in_the_guide_passes_actionlint_and_has_valid_options():
-    (workflow,) = blocks_of(ROOT / "docs/guides/check-in-ci.md", "yaml")
+    (workflow,) = blocks_of(ROOT / "docs/workloads/check-in-ci.md", "yaml")
     actionlint = shutil.which("actionlint") or lacks("actionlint", "install it from conda-forge, as .ci/run does")
     done = subprocess.run([actionlint, "-"], input=workflow, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr

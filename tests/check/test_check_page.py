@@ -73,5 +73,5 @@ def test_the_page_and_the_command_leave_out_the_same_files():
 
 
 def test_the_page_and_the_guide_export_the_same_kinds():
-    (line,) = (each for each in blocks_of(ROOT / "docs/guides/check.md", "sh") if each.startswith("kubectl get"))
+    (line,) = (each for each in blocks_of(ROOT / "docs/workloads/check.md", "sh") if each.startswith("kubectl get"))
     assert f"'{line.strip()}'" in (ROOT / "frontend/src/views/check/DropZone.svelte").read_text()

@@ -7,12 +7,15 @@ import runpy
 import shutil
 import subprocess
 import sys
+import tomllib
+from fnmatch import fnmatch
 
 import pytest
 import yaml
 from command_lines import parsed
 from live_server import ROOT
 from manual import blocks_of
+from selection import SHARES
 
 from orrery.bench.ports import free_port
 
@@ -105,8 +108,26 @@ def test_a_blocked_registry_gives_one_sentence(tmp_path):
 
 @pytest.mark.integration
 @pytest.mark.needs("actionlint")
+def test_the_workflows_are_valid():
+    subprocess.run(["actionlint", *WORKFLOW.parent.iterdir()], check=True)
+
+
+def test_the_weekly_workflow_runs_every_share():
+    job = yaml.safe_load(WORKFLOW.with_name("long-tests.yml").read_text())["jobs"]["test"]
+    step, last = map(int, re.search(r"seq \${{ matrix.first }} (\d+) (\d+)", job["steps"][-1]["run"]).groups())
+    shares = [share for first in job["strategy"]["matrix"]["first"] for share in range(first, last + 1, step)]
+    assert sorted(shares) == [*range(1, SHARES + 1)]
+
+
+def test_the_image_and_the_source_package_have_the_manuals_sources(build):
+    copied = " ".join(re.findall(r"(?m)^COPY (.*) \S+$", (ROOT / "Dockerfile").read_text())).split()
+    sent = re.findall(r"(?m)^!(.*)$", (ROOT / ".dockerignore").read_text())
+    packed = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["hatch"]["build"]["targets"]["sdist"]
+    for name in (each.partition("/")[0] for each in build["MANUAL"]):
+        assert name in copied and name in sent and any(fnmatch(f"/{name}", each) for each in packed["include"])
+
+
 def test_the_workflow_runs_the_readmes_test_commands_on_three_systems():
-    subprocess.run(["actionlint", WORKFLOW], check=True)
     job = yaml.safe_load(WORKFLOW.read_text())["jobs"]["test"]
     assert [each.partition("-")[0] for each in job["strategy"]["matrix"]["os"]] == ["ubuntu", "macos", "windows"]
     documented = re.findall(r"(?m)^(.*test) +#", "".join(blocks_of(ROOT / "README.md", "sh")))
@@ -119,8 +140,9 @@ def test_dockers_default_command_shows_the_demo_to_a_class():
     assert options["demo"] and options["is_class"]
 
 
-def test_the_powershell_commands_are_those_for_other_shells():
-    (powershell,) = blocks_of(ROOT / "README.md", "powershell")
+@pytest.mark.parametrize("page", ["docs/start/install.md", "docs/workloads/kubectl.md"])
+def test_the_powershell_commands_are_those_for_other_shells(page):
+    (powershell,) = blocks_of(ROOT / page, "powershell")
     translated = re.sub(r'\$env:(\w+) = "(.*)"', r"export \1=\2", powershell)
     translated = translated.replace("Scripts;$env:", "bin:$").replace("\\", "/")
-    assert translated in blocks_of(ROOT / "README.md", "sh")
+    assert translated in blocks_of(ROOT / page, "sh")

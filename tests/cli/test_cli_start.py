@@ -100,6 +100,7 @@ def test_an_installed_package_serves_its_page(tmp_path):
         assert script.endswith(".js") and page.get(script).status_code == 200
         assert len(page.get("/api/objects?resource=nodes").json()["rows"]) > 3
         assert len(page.get("/api/exercises").json()["exercises"]) > 30
+        assert "<h1" in page.get("/manual/project/CHANGELOG.html").text
 
 
 def test_the_largest_cluster_boots(tmp_path, capsys):

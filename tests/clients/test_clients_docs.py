@@ -38,12 +38,11 @@ pytestmark = pytest.mark.integration
 
 LISTS = "compatibility.md"  # its `text` blocks list names
 CHECKED_WITH_OUTPUT = "orrery check examples/bookshop.yaml --fail-on never\n"  # by test_check_command.py
-USES_A_SERVER = DOCS / "guides" / "script.md"  # its Python example
+USES_A_SERVER = DOCS / "workloads" / "script.md"  # its Python example
 CHANGE_ORRERY = ("add-a-controller.md", "add-an-image.md", "add-a-tool.md")
 LONG = (
-    "autoscaling.md", "check.md", "check-in-ci.md", "dropped-requests.md", "extend-the-api.md", "find-bugs.md",
-    "helm.md", "ingress.md", "load-and-failures.md", "monitoring.md", "ray.md", "script.md", "storage.md",
-    "write-a-lesson.md", "write-an-exercise.md",
+    "check.md", "check-in-ci.md", "extend-the-api.md", "find-bugs.md", "ingress.md", "large-class.md", "monitoring.md",
+    "requests.md", "script.md", "storage.md", "write-a-lesson.md", "write-an-exercise.md",
 )
 
 # These cannot run here: make (its targets are checked), what needs a Ray cluster, docker, and pip. `orrery serve` does

@@ -20,19 +20,19 @@ pytestmark = pytest.mark.long
 
 def code_of(guide: str) -> dict[str, Any]:
     names: dict[str, Any] = {"__name__": "guide"}
-    exec("".join(blocks_of(DOCS / "guides" / guide, "python")), names)
+    exec("".join(blocks_of(DOCS / "contributing" / guide, "python")), names)
     return names
 
 
 def try_it(guide: str) -> None:
-    text = "".join(blocks_of(DOCS / "guides" / guide, "text"))
+    text = "".join(blocks_of(DOCS / "contributing" / guide, "text"))
     assert "# prints: " in text
     type_example(text)
 
 
 def test_a_controller_is_added(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:
     guide = "add-a-controller.md"
-    ((account, role),) = re.findall(r'`"([\w-]+)": (.+?)`', (DOCS / "guides" / guide).read_text())
+    ((account, role),) = re.findall(r'`"([\w-]+)": (.+?)`', (DOCS / "contributing" / guide).read_text())
     monkeypatch.setitem(CONTROLLER_ROLES, account, eval(role, {"rule": rules.rule}))
     default_objects.cache_clear()
     request.addfinalizer(default_objects.cache_clear)

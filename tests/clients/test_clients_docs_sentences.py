@@ -29,20 +29,11 @@ pytestmark = pytest.mark.integration
 READ_ONLY = ("docker", "make", "orrery", "pip", "ray", "uv")
 
 NEITHER = {
-    **dict.fromkeys((
-        "rollout status", "etcdctl put --prefix", "crictl pods -a", "crictl ps -r …", "crictl -r … ps",
-        "create --append-hash", "apply --overwrite=false", "diff --server-side", "get --server-print=false",
-        "get -w --sort-by", "events -w", "rollout history", "defrag --data-dir", "snapshot restore --wal-dir",
-        "watch -i", "openssl req -sha512", "crictl ps -o", "ip -j", "touch -a",
-    ), "a part of a line that Upgrades says is refused"),
-    **dict.fromkeys(("connection refused", "timed out", "flag --x is not simulated"), "an error message"),
-    "unknown flag: --x": "an error message",
+    "etcdctl put --prefix": "the changelog says that it is refused",
+    **dict.fromkeys(("connection refused", "timed out"), "an error message"),
     **dict.fromkeys(("kubeadm init", "join --control-plane"), "the sentence says that it is not simulated"),
-    **dict.fromkeys(("kubeadm upgrade", "upgrade apply", "upgrade node", "etcdctl member add"),
-                    "one step of a longer task, which has a test of its own"),
+    **dict.fromkeys(("kubeadm upgrade", "etcdctl member add"), "one step of a task that has its own test"),
     "host port src dst tcp udp ip ip6 and or not": "the words of a filter",
-    **dict.fromkeys(("restart cart", "tier in (a,b)", "tier notin (a,b)"), "a search on the page"),
-    "daemon off": "a directive of nginx",
     "rewrite name": "a line of a Corefile",
     **dict.fromkeys(("helm template", "kustomize build", "kubectl cluster-info dump"), "makes input for a check"),
     **dict.fromkeys(("sudo apt install ffmpeg chromium", "brew install ffmpeg google-chrome"),
@@ -53,8 +44,6 @@ NEITHER = {
     ), "sets up the real machine"),
     "kill -9": "the sentence is about the process of the server",
     "kubeadm config print init-defaults": "a real kubeadm makes the file that the sentence is about",
-    "line 10, scheduler.profiles[0].plugins.score.enabled[0].name: there is no plugin ImageLocalty; did you mean "
-    "ImageLocality?": "an error message",
 }
 
 CLUSTER = """
@@ -94,7 +83,6 @@ kubectl run documents --image=mongo:7
 kubectl run cache --image=redis:7
 kubectl expose pod cache --port=6379
 kubectl run privileged --image=busybox --privileged -- sleep infinity
-etcdctl snapshot save a.db
 """
 PLACEHOLDERS = {"POD": "deployment/web", "CLUSTER-IP": "10.96.0.80", "NAME": "web", "FILE": "/tmp/a"}
 
@@ -102,29 +90,18 @@ AVAILABLE = "kubectl wait deployment --for=condition=Available --all -A --timeou
 IN_A_CONTAINER = "kubectl exec deployment/web -- {}"
 # {} is the command as the manual has it.
 IN_THE_TERMINAL = {
-    "ssh -v": "{} worker-1 true",
-    "chmod -v": "{} 755 /tmp",
     "mv /etc/kubernetes/manifests/*.yaml /tmp": "{}; mv /tmp/*.yaml /etc/kubernetes/manifests",
-    "etcdutl snapshot restore": "{} a.db --data-dir restored",
     "etcdctl make-mirror": "{} standby-1:2379",
     "kubectl logs": "{} deployment/web",
-    "kubectl get -o wide": "{} pods",
-    "kubectl get -l": "{} app=web pods",
-    "kubectl rollout status": "{} deployment/web",
     "visitors http://web": "kubectl run visitors --image=orrery/visitors:1.0 --command -- {}",
-    "kubectl logs -f": "{} deployment/web",
     "kubectl exec": "{} deployment/web -- date",
     "kubectl --as=jane": "{} auth whoami",
-    "kubectl create token": "{} robot",
     "kubectl certificate approve": "{} --help",  # no request waits for somebody
     "kubectl apply": "{} -f examples/ingress-nginx.yaml",
     "kubectl exec -it POD -- sh": "{} -c date",
     "kubectl cp": "{} db:/etc/hostname copied",
     "ab -n 100 -c 5 http://web/": "kubectl run ab --image=httpd --restart=Never --attach --rm -- {}",
     "load -qps 10 -t 0 -timeout 1s http://web": "kubectl run fortio --image=fortio/fortio -- {}",
-    "kubectl get": "{} pods",
-    "pkill kubelet": "ssh old {}",
-    "fallocate -l 35G /mnt/big": "ssh old '{} && rm /mnt/big'",
     "cloud delete worker-2": "{}; kubectl wait --for=delete node/worker-2 --timeout=3m; " + AVAILABLE,
     "kubectl top": "{} nodes",
     "docker ps": "ssh old {}",
@@ -132,23 +109,9 @@ IN_THE_TERMINAL = {
     "dig -b 0.0.0.0#5300 NAME": "kubectl run dig --image=nicolaka/netshoot --restart=Never --attach --rm -- {}",
     "conntrack -D": "ssh worker-1 'curl -sk https://10.96.0.1; {}'",
     "nginx -t": IN_A_CONTAINER,
-    "nginx -v": IN_A_CONTAINER,
-    "curl -v": IN_A_CONTAINER + " http://web",
-    "curl -m 2": IN_A_CONTAINER + " http://web",
-    "kubectl exec -it": "{} deployment/web -- date",
     "kubectl edit": "KUBE_EDITOR='sed -i s/a:a/b:b/' {} deployment web",
     "python app.py": "kubectl run app --image=my-app --command -- {}",
-    "service NAME restart": "service kubelet restart",
-    "journalctl -u": "{} kubelet",
-    "kubeadm config images list|pull": "kubeadm config images list && kubeadm config images pull",
-    "shutdown -r now": "ssh worker-1 {}",
     "kubeadm reset": "ssh old {} --force",
-    "ls -l": IN_A_CONTAINER,
-    "apt-get update": IN_A_CONTAINER,
-    "curl http://info.cern.ch": IN_A_CONTAINER,
-    "cat /proc/self/uid_map": IN_A_CONTAINER,
-    "ls -l /proc/self/ns": IN_A_CONTAINER,
-    "mount -t tmpfs": "kubectl exec privileged -- {} none /tmp",
     "sysctl -w": "kubectl exec privileged -- {} kernel.shm_rmid_forced=1",
     'mysql -h db -psecret -e "SELECT * FROM shop.fruit"':
         'kubectl exec db -- mysql -h db -psecret -e "CREATE DATABASE shop; CREATE TABLE shop.fruit (name TEXT)"; '
@@ -156,7 +119,6 @@ IN_THE_TERMINAL = {
     "redis-cli -h cache lpush jobs a": "kubectl exec cache -- {}",
     r"psql -U postgres -c '\dt'": "kubectl exec sql -- {}",
     "mongosh --eval 'db.runCommand({ping: 1})'": "kubectl exec documents -- {}",
-    "getent hosts": IN_A_CONTAINER + " web",
     "cloud-controller-manager --cloud-provider=orrery": "kubectl run manager --image=my-cloud --command -- {}",
     "stress --cpu 2": "kubectl run cpu --image=polinux/stress -- {}",
     "stress --vm 1 --vm-bytes 250M": "kubectl run memory --image=polinux/stress -- {}",
@@ -166,11 +128,10 @@ IN_THE_TERMINAL = {
     "kubectl drain": "{} worker-3 --ignore-daemonsets --delete-emptydir-data; " + AVAILABLE,
     "kubeadm token": "{} list",
     "kubeadm certs": "{} check-expiration",
-    "tail -f": "{} /etc/kubernetes/manifests/etcd.yaml",
     "ssh worker-1": "{} hostname",
     "ssh client": "{} hostname",
 }
-REMOVES_A_NODE = ("cloud delete worker-2", "kubectl drain", "kubeadm reset", "shutdown -r now")  # the others come first
+REMOVES_A_NODE = ("cloud delete worker-2", "kubectl drain", "kubeadm reset")  # the others come first
 KUBE_PROXY = {"ipvsadm -Ln": "ipvs", "ipset list": "ipvs", "nft list ruleset": "nftables"}  # the mode that each needs
 DELETES_RULES = {
     "iptables -t nat -F": "iptables", "iptables -t mangle -X": "iptables", "nft flush ruleset": "nftables",
@@ -245,12 +206,12 @@ def test_commands_outside_the_simulation_have_valid_options() -> None:
 
 
 def test_the_tables_of_commands_name_existing_ones() -> None:
-    tools = (DOCS / "reference" / "cluster-tools.md").read_text()
-    table = re.findall(r"^\| [a-z ]+ \| (`.*`) \|$", tools.partition("\n## ")[0], re.MULTILINE)
+    common, _, own = (DOCS / "reference" / "tools.md").read_text().partition("\n## Cluster tools")
+    table = re.findall(r"^\| [a-z ]+ \| (`.*`) \|$", own, re.MULTILINE)
     assert len(table) == 4
     named = {program(command) for row in table for command in re.findall(r"`(.+?)`", row)}
     assert named <= {*COMMANDS}
-    rows = re.findall(r"(?m)^\| [a-z ]+ \| (`.*`) \|$", (DOCS / "reference" / "tools.md").read_text())
+    rows = re.findall(r"(?m)^\| [a-z ]+ \| (`.*`) \|$", common)
     shared = {name for row in rows for name in re.findall(r"`(\w+)`", row)}
     assert len(shared) > 50 and shared <= {*TOOLS, *BUILTINS}
     rest = (DOCS / "reference" / "command-line.md").read_text()

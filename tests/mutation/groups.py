@@ -9,7 +9,7 @@ CACHE = ROOT / "build" / "mutation"
 
 
 class Group(NamedTuple):
-    """`seed`: that of the figure in docs/reference/accuracy.md. `chaos`: by a mutant's folder, a profile of
+    """`seed`: that of the figure in docs/contributing/find-bugs.md. `chaos`: by a mutant's folder, a profile of
     `orrery chaos` and the number of its seeds."""
 
     targets: tuple[Path, ...]

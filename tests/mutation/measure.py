@@ -178,7 +178,7 @@ def main() -> int:
         "--group", choices=GROUPS, default="etcd",
         help="etcd: Raft, etcd's store and the API client; controllers: the controllers and the kubelet",
     )
-    parser.add_argument("--seed", type=int, help="chooses the sample; by default that of docs/reference/accuracy.md")
+    parser.add_argument("--seed", type=int, help="of the sample; the default is in docs/contributing/find-bugs.md")
     parser.add_argument("--count", type=int, default=100, help="the size of the sample")
     parser.add_argument("--seconds", type=float, default=6, help="the most CPU time of the tests for one mutant")
     parser.add_argument("--only", default="", help="try only the mutants of the sample whose names contain this")

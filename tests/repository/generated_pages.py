@@ -4,6 +4,8 @@ import json
 from collections.abc import Callable
 from pathlib import Path
 
+from http_reference import http_reference
+
 from orrery.cluster.keys import CLUSTER_KEYS
 from orrery.images.addons.manifests import FOLDER as MANIFESTS
 from orrery.images.apps.defined import IMAGE_KEYS, ImageDefinition
@@ -30,7 +32,8 @@ def scenes() -> str:
     sections = {chapter.title: [(f"`{one.id}`", one.title, one.text) for one in chapter.scenes] for chapter in CHAPTERS}
     introduction = (
         f"These {len(SCENES)} demonstrations are available under *Scenes*. Open `#/present/ID` to "
-        "[present](../tour.md#scenes-and-presenting) one,\nor use `scene: ID` to include it in a [lesson](lessons.md)."
+        "[present](../start/tour.md#scenes-and-presenting) one,\n"
+        "or use `scene: ID` to include it in a [lesson](lessons.md)."
     )
     return _page("Scenes", "teaching/scenes/", introduction, sections, "id", "title", "shows")
 
@@ -55,7 +58,7 @@ def configuration() -> str:
     sections["An image"] = [(f"`{key}`", meaning, _of_an_image(key)) for key, (meaning, _) in IMAGE_KEYS.items()]
     introduction = (
         "This page lists the keys of a document with `apiVersion: orrery.dev/v1` and `kind: Cluster`. `[]` marks a "
-        "list item.\nSee [Configure a cluster](../guides/configure.md) for an example and the other document kinds."
+        "list item.\nSee [Configure a cluster](../workloads/configure.md) for an example and the other document kinds."
     )
     return _page("Cluster configuration", "cluster/keys.py", introduction, sections, "key", "meaning", "default")
 
@@ -65,6 +68,7 @@ ADD_ONS = ("dashboard.yaml", "gateway-api.yaml", "ingress-nginx.yaml", "monitori
 
 GENERATED: dict[Path, Callable[[], str]] = {
     REFERENCE / "scenes.md": scenes, REFERENCE / "configuration.md": configuration,
+    REFERENCE / "http.md": http_reference,
     **{REFERENCE.parents[1] / "examples" / name: (MANIFESTS / name).read_text for name in ADD_ONS},
 }
 

@@ -9,18 +9,21 @@ import pytest
 from generated_pages import GENERATED
 from manual import BLOCK, DOCS, GUIDES, MANUAL, PAGES, ROOT, blocks_of, prose
 
+from orrery import __version__
 from orrery.cluster import ConfigError, kubelets, parse
 from orrery.cluster.keys import CLUSTER_KEYS
+from orrery.server.web.manual.sources import anchor_of
 
 BACKEND = ROOT / "backend" / "orrery"
 SUFFIXES = (".py", ".ts", ".svelte", ".md", ".txt", ".yaml")
 LINK = re.compile(r"\[([^]]*)\]\(([^)]+)\)")
 MAX_ROW, MAX_WORDS, MAX_WORDS_OF_A_GUIDE = 240, 1750, 750
+MAX_WORDS_OF_THE_MANUAL = 50_000
 
 
 def anchors(page: Path) -> set[str]:
     headings = re.findall(r"(?m)^#+ (.+)$", prose(page))
-    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    return {anchor_of(heading) for heading in headings}
 
 
 def targets(page: Path) -> list[tuple[Path, str]]:
@@ -54,7 +57,9 @@ def test_pages_that_the_code_names_exist() -> None:
 
 def test_the_index_leads_to_every_page() -> None:
     index = DOCS / "README.md"
-    assert {*MANUAL} - {file for file, _ in targets(index)} == {index}
+    assert {*MANUAL} - {file for file, _ in targets(index)} == {index, ROOT / "README.md"}
+    decisions = DOCS / "decisions" / "README.md"
+    assert {*decisions.parent.iterdir()} - {file for file, _ in targets(decisions)} == {decisions}
     assert (index, "") in targets(ROOT / "README.md")
 
 
@@ -64,6 +69,15 @@ def test_pages_and_their_rows_are_short(page: Path) -> None:
     assert [row for row in text.splitlines() if row.startswith("|") and len(row) > MAX_ROW] == []
     words = sum(word != "|" for word in text.split())
     assert page in GENERATED or words <= (MAX_WORDS_OF_A_GUIDE if page in GUIDES else MAX_WORDS)
+
+
+def test_the_whole_manual_is_short() -> None:
+    words = (word for page in DOCS.rglob("*.md") if page not in GENERATED for word in page.read_text().split())
+    assert sum(word not in ("|", "---") for word in words) <= MAX_WORDS_OF_THE_MANUAL
+
+
+def test_the_changelog_begins_with_this_version() -> None:
+    assert re.findall(r"(?m)^## (.*)$", (ROOT / "CHANGELOG.md").read_text())[0] == __version__
 
 
 @pytest.mark.parametrize("page", GENERATED, ids=lambda page: page.name)

@@ -13,6 +13,7 @@ from orrery.server.web.access.hosts import HostNames
 from orrery.server.web.access.people import People
 from orrery.server.web.access.public_url import PublicUrl
 from orrery.server.web.app import create_api
+from orrery.server.web.manual import add_manual
 from orrery.server.web.openapi import add_openapi
 from orrery.server.web.page import add_page
 
@@ -45,6 +46,7 @@ def application(runs: FakeRuns, host: str = "127.0.0.1", people: People | None =
     hosts = HostNames(host, public_url=PublicUrl.parse(public_url) if public_url else None)
     app = create_api(manager, hosts=hosts, people=people or People(), kubeconfig=lambda name, _: f"for {name}")
     add_page(app)
+    add_manual(app)
     add_openapi(app)
     return app
 

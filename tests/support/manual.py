@@ -5,12 +5,13 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
-GUIDES = sorted((DOCS / "guides").glob("*.md"))
+READERS = ("start", "teaching", "learning", "workloads", "contributing")
+GUIDES = [page for folder in READERS for page in sorted((DOCS / folder).glob("*.md"))]
 MANUAL = [ROOT / "README.md", *sorted(DOCS.glob("*.md")), *GUIDES, *sorted((DOCS / "reference").glob("*.md"))]
-PAGES = [
-    *MANUAL, *(ROOT / name for name in ("README.ko.md", "CONTRIBUTING.md", "ARCHITECTURE.md", "frontend/README.md")),
-    *sorted(DOCS.glob("decisions/*.md")),
-]
+OF_THE_PROJECT = (
+    "README.ko.md", "CHANGELOG.md", "SECURITY.md", "CONTRIBUTING.md", "ARCHITECTURE.md", "frontend/README.md",
+)
+PAGES = [*MANUAL, *(ROOT / name for name in OF_THE_PROJECT), *sorted(DOCS.glob("decisions/*.md"))]
 PRINTS = re.compile(r"^(.*?) +# prints: (.+)$", re.MULTILINE)  # a command, and a part of its output
 BLOCK = re.compile(r"^```(\w+)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _ANY_BLOCK = re.compile(r"^```.*?^```$", re.MULTILINE | re.DOTALL)

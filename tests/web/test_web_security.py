@@ -1,4 +1,4 @@
-"""Requirements of OWASP ASVS that no other test covers; docs/reference/asvs.md lists all of them."""
+"""Requirements of OWASP ASVS that no other test covers; docs/contributing/asvs.md lists all of them."""
 
 import re
 from pathlib import Path
@@ -121,7 +121,8 @@ def _tests() -> set[str]:
 
 
 @pytest.mark.parametrize("line", [
-    line for line in (ROOT / "docs" / "reference" / "asvs.md").read_text().splitlines() if re.match(r"\| \d", line)
+    line for line in (ROOT / "docs" / "contributing" / "asvs.md").read_text().splitlines()
+    if re.match(r"\| \d", line)
 ])
 def test_each_requirement_names_tests_that_exist(line: str) -> None:
     _, number, _, tests, _ = (cell.strip() for cell in line.split("|"))

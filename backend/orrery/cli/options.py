@@ -73,7 +73,8 @@ def server_option(function: F) -> F:
 
 
 def ray_option(text: str) -> Callable[[F], F]:
-    option: Any = click.option("--ray", metavar="HOST:PORT", help=f"{text} Requires Ray; see docs/guides/ray.md.")
+    help_text = f'{text} Requires Ray; see "Teach a large or remote class" in the manual.'
+    option: Any = click.option("--ray", metavar="HOST:PORT", help=help_text)
     return option  # type: ignore[no-any-return]
 
 

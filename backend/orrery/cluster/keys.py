@@ -38,8 +38,8 @@ CLUSTER_KEYS: dict[str, tuple[str, object]] = {
     "workers[].runtime": ("`containerd`, `cri-o` or `docker` ([comparison](containers.md#runtimes))", _WORKER.runtime),
     "workers[].kubelet": ("[kubelet settings](kubelet.md) to override on this worker", None),
     "workers[].numaNodes": (
-        f"1 to {resource_managers.MAX_NUMA_NODES} sockets, each a [NUMA node](resources.md) with an equal share of the "
-        "CPUs and memory", _WORKER.numa_nodes),
+        f"1 to {resource_managers.MAX_NUMA_NODES} sockets, each a [NUMA node](containers.md#cpu-memory-and-disk) with an "
+        "equal share of the CPUs and memory", _WORKER.numa_nodes),
     "workers[].threadsPerCore": ("the number of logical CPUs per core (1 or 2)", _WORKER.threads),
     "workers[].hugePages": ("the number of huge pages of each size, such as `{2Mi: 512, 1Gi: 2}`", None),
     "etcd.external": (
@@ -49,7 +49,7 @@ CLUSTER_KEYS: dict[str, tuple[str, object]] = {
         "lease" if _USUAL.etcd_flags.lease_reads else "quorum"),
     "standbyEtcd": (
         f"the number of members in a second, independent etcd cluster (0 to {config.MAX_STANDBY}), for "
-        "[mirrors](../guides/backup.md#mirroring)", len(_USUAL.standby)),
+        "[mirrors](../learning/backup.md#mirroring)", len(_USUAL.standby)),
     "network.latency": (
         "the one-way latency between machines. Latency plus jitter must be below 100ms", go_duration(_LATENCY.lan_ns)),
     "network.jitter": ("the maximum random delay added to that latency", go_duration(_LATENCY.lan_jitter_ns)),
@@ -72,7 +72,7 @@ CLUSTER_KEYS: dict[str, tuple[str, object]] = {
         "the registry's total bandwidth, in bytes per second", format_bytes(_IMAGES.line_bytes_per_s)),
     "images.logins": ("additional private registries, each with its `user:password`", dict(_IMAGES.logins)),
     "images.catalogue": (
-        "[your images](../guides/define-an-image.md), each with a `name`, `tags` and [these keys](#an-image)", None),
+        "[your images](../workloads/define-an-image.md), each with a `name`, `tags` and [these keys](#an-image)", None),
     "scheduler": (
         "a [`KubeSchedulerConfiguration`](scheduler.md#configuration), the name of a file containing one, or "
         "`{configuration: FILE, plugins: [{file: my_plugin.py}]}`", _USUAL.scheduler),

@@ -24,7 +24,7 @@ HOME = Path(orrery.__file__).parent
 
 @cache
 def release() -> str:
-    """The version and a hash of the simulation's source, such as "0.1.0+5f0c2a9b71d3"."""
+    """The version and a hash of the simulation's source, such as "1.0.0+5f0c2a9b71d3"."""
     return (HOME / STAMP).read_text("utf-8").split()[0] if (HOME / STAMP).exists() else _hash_of(PACKAGES, SOURCE)
 
 

@@ -19,8 +19,8 @@
   import Places from './Places.svelte';
   import ViewSwitch from './ViewSwitch.svelte';
 
-  const MENU: CommandId[] = ['paste-yaml', 'add-shop', 'start-over', 'share', 'save-svg', 'save-png', 'export-clip', 'record', 'terminal-toggle', 'panel-toggle', 'beside', 'theme', 'keys'];
-  const PHONE_MENU: CommandId[] = ['run-deployment', 'cluster-menu', 'create-pod', 'faults', 'paste-yaml', 'add-shop', 'start-over', 'share', 'panel-toggle', 'present', 'theme'];
+  const MENU: CommandId[] = ['paste-yaml', 'add-shop', 'start-over', 'share', 'save-svg', 'save-png', 'export-clip', 'record', 'terminal-toggle', 'panel-toggle', 'beside', 'theme', 'keys', 'manual'];
+  const PHONE_MENU: CommandId[] = ['run-deployment', 'cluster-menu', 'create-pod', 'faults', 'paste-yaml', 'add-shop', 'start-over', 'share', 'panel-toggle', 'present', 'theme', 'manual'];
   let busy = $state(false);
   const { phone } = $derived(settings);
   const narrow = $derived(settings.units < 1320);

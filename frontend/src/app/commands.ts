@@ -15,6 +15,7 @@ import { activate } from '../actions/menus/click.svelte';
 import { anchorOf, CLUSTER, menu } from '../state/menu.svelte';
 import { dialogs } from '../state/dialogs.svelte';
 import { presentation } from '../settings/presentation.svelte';
+import { openManual } from './manual';
 import { side } from './side.svelte';
 import { toggleStage } from '../views/toggleStage';
 import { playOrPause, skip } from './transport';
@@ -61,6 +62,7 @@ const commands = {
   beside: { word: 'top.beside', icon: 'compare', run: toggleStage, isOn: () => side.two },
   theme: { word: 'command.theme', icon: 'moon', run: () => settings.switchTheme() },
   language: { word: 'top.language', icon: 'globe', run: () => settings.switchLanguage() },
+  manual: { word: 'top.manual', icon: 'course', need: 'server', run: openManual },
   keys: { word: 'top.keys', icon: 'question', run: () => (presentation.help = true) },
 } satisfies Record<string, Command>;
 

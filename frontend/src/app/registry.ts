@@ -1,6 +1,7 @@
 /**
  * The views. A new one is a folder in views/, a name in `VIEWS` of state/route.svelte.ts, a line below, an entry in
- * entries.ts, and an icon and a text with the same name. Each view is loaded when it is first opened, so that the first screen loads fast.
+ * entries.ts, a page in manual.ts, and an icon and a text with the same name.
+ * Each view is loaded when it is first opened, so that the first screen loads fast.
  */
 import type { Component } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';

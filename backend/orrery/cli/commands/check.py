@@ -68,8 +68,8 @@ def command(
       orrery check deploy/ check.yaml --fail-on warning
       orrery check deploy/ --baseline baseline.json
 
-    Use a Check document to declare start-up times and dependencies and to accept known outages: see
-    docs/guides/check.md. To check every pull request, see docs/guides/check-in-ci.md.
+    Use a Check document to declare start-up times and dependencies and to accept known outages: see "Check your own
+    application" and "Check every pull request" in the manual, which 'orrery serve' shows at /manual/.
 
     The exit code is 1 if a finding matches --fail-on. Otherwise it is 0, or 2 if no workload could be checked.
     """

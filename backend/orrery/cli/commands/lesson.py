@@ -22,7 +22,7 @@ OTHER_VIDEOS = (".avi", ".m4v", ".mkv", ".mov", ".mpeg", ".mpg", ".webm", ".wmv"
 
 @click.group()
 def command() -> None:
-    """Write, check, prepare and export lessons. See docs/reference/lessons.md for the file format."""
+    """Write, check, prepare and export lessons. See "Lesson files" in the manual for the format."""
 
 
 @command.command()
@@ -167,7 +167,7 @@ def export(
     Exporting requires Chrome, Chromium or Edge.
 
     If OUTPUT ends in .mp4 or .gif, the result is a captioned clip for your slides. Clips also require ffmpeg; see
-    docs/guides/clips.md.
+    "Export HTML files and videos" in the manual.
 
     \b
       orrery lesson export pod-creation pod.mp4

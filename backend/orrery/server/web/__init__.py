@@ -7,6 +7,7 @@ app           the FastAPI application: the page, /api, /ws
 access        who may reach the server, and what they may do
 api           the page's HTTP API, one file for each area
 openapi       the description of that API, at /openapi.json
+manual        the manual, at /manual/
 exercises     the routes for exercises, exams and the roster
 viewers       a websocket for each open page
 terminals     a websocket for each terminal

@@ -14,7 +14,7 @@ COMPRESSED = (".js", ".css")
 # On Windows, Python takes media types from the registry, where .js is often text/plain. Browsers refuse such scripts.
 MEDIA_TYPES = {
     ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8", ".svg": "image/svg+xml; charset=utf-8",
-    ".json": "application/json", ".woff2": "font/woff2",
+    ".json": "application/json", ".woff2": "font/woff2", ".html": "text/html; charset=utf-8", ".png": "image/png",
 }
 OF_THE_PLAIN_FILE = ("content-length", "accept-ranges")
 

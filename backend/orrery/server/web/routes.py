@@ -54,7 +54,7 @@ def _all(need: Need, scope: RouteScope, method: str, paths: str) -> dict[str, Ro
 
 ROUTES: Mapping[str, RouteRule] = {
     # The page
-    **_all(Need.LOOK, SERVER, "GET", "/ /explain /healthz /openapi.json /static/{path}"),
+    **_all(Need.LOOK, SERVER, "GET", "/ /explain /healthz /openapi.json /static/{path} /manual /manual/{path}"),
     "WEBSOCKET /ws": RouteRule(Need.LOOK, READ),
     "WEBSOCKET /ws/terminal": RouteRule(Need.ACT, CHANGE),
     # People
@@ -140,7 +140,7 @@ IN_A_BROWSER = {
 UNKNOWN = RouteRule(Need.PRESENT, CHANGE)
 
 _PATTERNS = [
-    (re.compile(re.sub(r"\{path\}", ".+", re.sub(r"\{(?!path)\w+\}", "[^/]+", key))), route)
+    (re.compile(re.sub(r"\{path\}", ".*", re.sub(r"\{(?!path)\w+\}", "[^/]+", key))), route)
     for key, route in {**ROUTES, **IN_A_BROWSER}.items()
 ]
 

@@ -32,6 +32,7 @@ from orrery.server.web.etcd.servers import EtcdServers
 from orrery.server.web.gateway import Gateway
 from orrery.server.web.kubeconfig import kubeconfig, person_name
 from orrery.server.web.kubernetes_port import ServerCertificate, certificate_names, kubernetes_server
+from orrery.server.web.manual import add_manual
 from orrery.server.web.openapi import add_openapi
 from orrery.server.web.page import add_page
 from orrery.server.web.pki import person_certificate, state_folder
@@ -137,6 +138,7 @@ async def serve(
         exercise_service=exercises, in_browsers=in_browsers,
     )
     add_page(app, options.worker)
+    add_manual(app)
     add_openapi(app)
     gateway = clients.gateway(exercises, people)
     kube_app = WaitingApp()

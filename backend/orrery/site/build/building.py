@@ -3,6 +3,7 @@
     index.html         the only file whose name stays when its contents change, besides:
     service-worker.js  keeps the site for use without a network
     licences.txt       of all its parts
+    manual/            the manual
     files-HASH/        everything else, so that a page never mixes files of two versions
 
 An update keeps the folder of the version before it, for pages that are still open.
@@ -18,6 +19,8 @@ from pathlib import Path
 from jinja2 import Environment, FileSystemLoader, select_autoescape
 
 from orrery import __version__
+from orrery.server.web.manual.rendering import manual_files
+from orrery.server.web.manual.sources import HOME_PAGE
 from orrery.server.web.page import TEMPLATES, bundle, static_folder
 from orrery.site.browser.settings import SiteSettings
 from orrery.site.build.licences import OF_THE_PAGE, licences
@@ -28,6 +31,9 @@ from orrery.site.build.prepared import STEPS
 from orrery.site.build.worker_files import worker_files
 
 INDEX, SERVICE_WORKER, LICENCES = "index.html", "service-worker.js", "licences.txt"
+MANUAL = "manual"
+OF_OUR_MANUAL = b'<meta name="generator" content="Orrery">'
+OFFLINE = (".html", ".css", ".js", ".png")  # of the manual; some hosts refuse to serve examples in Python
 VERSION = re.compile(r"files-[0-9a-f]{12}")
 OWN_TEMPLATES = Path(__file__).parent / "templates"
 
@@ -46,23 +52,41 @@ def build_site(folder: Path, settings: SiteSettings, say: Say, lessons: Callable
     files |= lessons()
     templates = Environment(loader=FileSystemLoader([OWN_TEMPLATES, TEMPLATES]), autoescape=select_autoescape())
     sources = [path.read_bytes() for path in sorted((*OWN_TEMPLATES.iterdir(), *TEMPLATES.iterdir()))]
-    version = f"files-{hashlib.sha256(b''.join((*sources, *files.values()))).hexdigest()[:12]}"
+    manual = _write_manual(folder / MANUAL, say)
+    version = f"files-{hashlib.sha256(b''.join((*sources, *files.values(), *manual.values()))).hexdigest()[:12]}"
     index = templates.get_template("site.html").render(bundle=page, version=__version__, files=f"./{version}")
     files[INDEX] = index.encode()
-    for name, data in files.items():
-        (folder / version / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / version / name).write_bytes(data)
+    _write(folder / version, files)
     (folder / LICENCES).write_bytes(files[LICENCES])
     (folder / ".nojekyll").touch()  # GitHub Pages would leave out names that begin with "_"
     worker = templates.get_template(SERVICE_WORKER).render(
-        version=version, names=sorted(name for name in files if not name.startswith(STEPS)), steps=STEPS
+        version=version, names=sorted(name for name in files if not name.startswith(STEPS)), steps=STEPS,
+        manual=sorted(f"{MANUAL}/{name}" for name in manual if name.endswith(OFFLINE)),
     )
     (folder / SERVICE_WORKER).write_text(worker, encoding="utf-8")
     (folder / INDEX).write_text(index, encoding="utf-8")
     for path in folder.iterdir():
         if VERSION.fullmatch(path.name) and earlier != version and path.name not in (version, earlier):
             shutil.rmtree(path)
-    return sum(map(len, files.values()))
+    return sum(map(len, (*files.values(), *manual.values())))
+
+
+def _write(folder: Path, files: Files) -> None:
+    for name, data in files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_bytes(data)
+
+
+def _write_manual(folder: Path, say: Say) -> Files:
+    """Replaces the manual and returns its files, unless the folder has somebody else's files."""
+    if folder.exists():
+        if not (folder / HOME_PAGE).is_file() or OF_OUR_MANUAL not in (folder / HOME_PAGE).read_bytes():
+            say(f"Leaving out the manual, because Orrery did not create {folder}: rename it to include the manual.")
+            return {}
+        shutil.rmtree(folder)
+    files = manual_files()
+    _write(folder, files)
+    return files
 
 
 def _earlier_version(folder: Path) -> str:

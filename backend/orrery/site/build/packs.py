@@ -18,6 +18,7 @@ import orrery
 from orrery.run.release import STAMP, recording_release, release
 from orrery.runner.cores import usable_cores
 from orrery.runner.private_files import replace_file
+from orrery.server.web.manual.sources import PACKAGED
 from orrery.site.browser.settings import lesson_json
 from orrery.site.build.parts import Say, SiteParts, node
 from orrery.teaching.lessons.library import CHAPTERS, FILES
@@ -29,7 +30,7 @@ COMPILER = Path(__file__).with_name("bytecode.py")
 SCRIPT = Path(__file__).with_name("pyodide.mjs")
 ONLY_ON_A_MACHINE = (
     "bench", "cli", "server/remote", "site/build", "static", "server/web/etcd", "server/web/openapi",
-    "server/web/streams",
+    "server/web/streams", "server/web/manual", PACKAGED,
 )
 NOT_NEEDED = (".pyi", ".typed", ".md")
 NEVER_USED = ("bin/", "pydantic/v1/")  # FastAPI would import it, only to see that no model is of that version

@@ -65,6 +65,7 @@ export const shell = {
   'key.zoom': 'show all, zoom in, zoom out',
   'key.pan': 'move around the zoomed stage',
   'key.open': 'open the focused card',
+  'top.manual': 'Help for this view',
   'top.keys': 'Keyboard shortcuts',
   'top.beside': 'Show the cluster alongside',
 } as const;

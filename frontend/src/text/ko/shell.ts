@@ -65,6 +65,7 @@ export const shell = {
   'key.zoom': '전체 보기, 가까이, 멀리',
   'key.pan': '확대한 무대에서 옮겨 다니기',
   'key.open': '초점이 있는 카드 열기',
+  'top.manual': '이 화면의 도움말(영어)',
   'top.keys': '단축키',
   'top.beside': '클러스터와 나란히',
 };

@@ -1,13 +1,14 @@
 // Keeps one version of the site, so that it opens without a network. Prepared steps are kept once they were fetched.
 const VERSION = {{ version | tojson }};
 const NAMES = {{ names | tojson }};
+const MANUAL = {{ manual | tojson }};
 const STEPS = {{ steps | tojson }};
 const { scope } = registration;
 const CACHE = `orrery ${scope} ${VERSION}`;
 const SLOW_MS = 4000;
 
 addEventListener('install', (event) => {
-  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll(NAMES.map((name) => `${VERSION}/${name}`))));
+  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll([...NAMES.map((name) => `${VERSION}/${name}`), ...MANUAL])));
 });
 
 // A new version becomes active when no page uses the old one.
@@ -16,9 +17,9 @@ addEventListener('activate', (event) => {
   event.waitUntil(caches.keys().then((names) => Promise.all(names.filter(isOld).map((name) => caches.delete(name)))));
 });
 
-/** The host's page names the latest version; the kept one names the kept version. */
-async function page(request) {
-  const kept = await caches.match(`${VERSION}/index.html`, { cacheName: CACHE });
+/** Prefers the host's copy of a file whose name is the same in every version. The kept page names the kept version. */
+async function page(request, name) {
+  const kept = await caches.match(name, { cacheName: CACHE });
   if (!kept) return fetch(request);
   const slow = new Promise((resolve) => setTimeout(resolve, SLOW_MS));
   const latest = await Promise.race([fetch(request).catch(() => undefined), slow]);
@@ -42,6 +43,7 @@ async function file(request, address) {
 addEventListener('fetch', (event) => {
   const { request } = event;
   const address = request.url.split(/[?#]/)[0];
-  if ([scope, `${scope}index.html`].includes(address)) event.respondWith(page(request));
+  if ([scope, `${scope}index.html`].includes(address)) event.respondWith(page(request, `${VERSION}/index.html`));
+  else if (address.startsWith(`${scope}manual/`)) event.respondWith(page(request, address.replace(/\/$/, '/index.html')));
   else if (address.startsWith(`${scope}files-`)) event.respondWith(file(request, address));
 });

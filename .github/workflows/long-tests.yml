@@ -1,0 +1,29 @@
+# Runs all shares of the long tests every week, so that contributors need not advance tests/share.txt.
+name: long tests
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        first: [1, 2, 3, 4, 5, 6]
+    runs-on: ubuntu-latest
+    container: debian:12 # .ci/run installs Debian's browsers
+    timeout-minutes: 300
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq ca-certificates git python3
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - name: Run every sixth share
+        run: |
+          git config --global --add safe.directory "$PWD"
+          status=0
+          for share in $(seq ${{ matrix.first }} 6 60); do .ci/run test-long SHARE="$share" || status=1; done
+          exit $status
