@@ -38,8 +38,8 @@ CLUSTER_KEYS: dict[str, tuple[str, object]] = {
     "workers[].runtime": ("`containerd`, `cri-o` or `docker` ([comparison](containers.md#runtimes))", _WORKER.runtime),
     "workers[].kubelet": ("[kubelet settings](kubelet.md) to override on this worker", None),
     "workers[].numaNodes": (
-        f"1 to {resource_managers.MAX_NUMA_NODES} sockets, each a [NUMA node](containers.md#cpu-memory-and-disk) with an "
-        "equal share of the CPUs and memory", _WORKER.numa_nodes),
+        f"1 to {resource_managers.MAX_NUMA_NODES} sockets, each a [NUMA node](containers.md#cpu-memory-and-disk) with "
+        "an equal share of the CPUs and memory", _WORKER.numa_nodes),
     "workers[].threadsPerCore": ("the number of logical CPUs per core (1 or 2)", _WORKER.threads),
     "workers[].hugePages": ("the number of huge pages of each size, such as `{2Mi: 512, 1Gi: 2}`", None),
     "etcd.external": (
