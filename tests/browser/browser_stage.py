@@ -52,7 +52,8 @@ async (part) => {
 # The buttons that are in a menu, by the button that opens it.
 MENUS = {
     "tools": (
-        "paste-yaml", "share", "terminal-toggle", "panel-toggle", "beside", "theme", "keys", "kubeconfig", "run-info"
+        "paste-yaml", "share", "terminal-toggle", "panel-toggle", "beside", "theme", "keys", "manual", "kubeconfig",
+        "run-info",
     ),
     "step-menu": ("step-message", "step-event", "step-milestone", "skip", "previous-milestone", "play-backward"),
     "view-more": tuple(f"view-{view}" for view in ("pictures", "events", "charts", "compare", "access")),

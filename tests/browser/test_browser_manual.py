@@ -1,0 +1,49 @@
+"""A view's help opens its page of the manual, on a server and on a static site without a network."""
+
+import pytest
+from browser_stage import AXE, WCAG
+from site_visits import visitor
+
+pytestmark = pytest.mark.integration
+
+GROUND = "() => getComputedStyle(document.body).backgroundColor"
+
+
+def open_help(stage):
+    with stage.page.context.expect_page() as opened:
+        stage.part("manual").click()
+    opened.value.wait_for_load_state()
+    return opened.value
+
+
+@pytest.mark.needs_server
+def test_the_help_of_a_view_opens_its_page_in_the_chosen_theme(stage):
+    stage.open()
+    stage.go("terminal")
+    grounds = set()
+    for _ in range(2):
+        stage.part("theme").click()
+        stage.expect(lambda: stage.page.evaluate(GROUND) not in grounds)
+        manual = open_help(stage)
+        manual.get_by_role("heading", name="Use the terminal").wait_for()
+        manual.locator(f"html[data-theme={stage.appearance()[0]}]").wait_for()
+        grounds.add(manual.evaluate(GROUND))
+        manual.set_viewport_size({"width": 390, "height": 844})
+        manual.evaluate(f"() => {{ {AXE.read_text()} }}")
+        assert manual.evaluate(WCAG, "html") == []
+        manual.close()
+    assert len(grounds) == 2
+
+
+def test_a_site_in_a_subfolder_has_the_manual_offline(chromium, site_address):
+    stage = visitor(chromium, site_address)
+    stage.page.goto(site_address)
+    stage.page.evaluate("navigator.serviceWorker.ready.then(() => true)")
+    stage.page.context.set_offline(True)
+    manual = open_help(stage)
+    assert manual.url == f"{site_address}manual/start/tour.html"
+    assert manual.evaluate("() => document.images.length > 0 && [...document.images].every((one) => one.naturalWidth)")
+    manual.goto(f"{site_address}manual/")
+    manual.locator("main").get_by_role("link", name="Troubleshooting").click()
+    manual.get_by_role("heading", name="Phones cannot join").wait_for()
+    stage.page.context.close()
