@@ -19,14 +19,13 @@ def open_help(stage):
 @pytest.mark.needs_server
 def test_the_help_of_a_view_opens_its_page_in_the_chosen_theme(stage):
     stage.open()
-    stage.go("terminal")
+    stage.go("sequence")
     grounds = set()
-    for _ in range(2):
-        stage.part("theme").click()
-        stage.expect(lambda: stage.page.evaluate(GROUND) not in grounds)
+    for theme in ("light", "dark"):
+        stage.set_appearance((1280, 720), theme, "en")
         manual = open_help(stage)
-        manual.get_by_role("heading", name="Use the terminal").wait_for()
-        manual.locator(f"html[data-theme={stage.appearance()[0]}]").wait_for()
+        manual.get_by_role("heading", name="Flows").wait_for()
+        manual.locator(f"html[data-theme={theme}]").wait_for()
         grounds.add(manual.evaluate(GROUND))
         manual.set_viewport_size({"width": 390, "height": 844})
         manual.evaluate(f"() => {{ {AXE.read_text()} }}")
