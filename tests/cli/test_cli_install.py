@@ -7,8 +7,7 @@ import runpy
 import shutil
 import subprocess
 import sys
-import tomllib
-from fnmatch import fnmatch
+import tarfile
 
 import pytest
 import yaml
@@ -119,12 +118,23 @@ def test_the_weekly_workflow_runs_every_share():
     assert sorted(shares) == [*range(1, SHARES + 1)]
 
 
-def test_the_image_and_the_source_package_have_the_manuals_sources(build):
+def test_the_image_has_the_manuals_sources(build):
     copied = " ".join(re.findall(r"(?m)^COPY (.*) \S+$", (ROOT / "Dockerfile").read_text())).split()
     sent = re.findall(r"(?m)^!(.*)$", (ROOT / ".dockerignore").read_text())
-    packed = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["hatch"]["build"]["targets"]["sdist"]
     for name in (each.partition("/")[0] for each in build["MANUAL"]):
-        assert name in copied and name in sent and any(fnmatch(f"/{name}", each) for each in packed["include"])
+        assert name in copied and name in sent
+
+
+@pytest.mark.integration
+@pytest.mark.needs("git")
+def test_the_source_package_has_everything_that_a_wheel_is_built_from(build, tmp_path):
+    command = [sys.executable, "-m", "hatchling", "build", "--target", "sdist", "--directory", tmp_path]
+    subprocess.run(command, cwd=ROOT, check=True)
+    with tarfile.open(next(tmp_path.iterdir())) as package:
+        packed = {name.partition("/")[2] for name in package.getnames()}
+    sources = ["backend", "frontend", "static", "hatch_build.py", *build["MANUAL"]]
+    needed = subprocess.check_output(["git", "ls-files", *sources], cwd=ROOT, text=True).splitlines()
+    assert needed and [name for name in needed if name not in packed] == []
 
 
 def test_the_workflow_runs_the_readmes_test_commands_on_three_systems():
