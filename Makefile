@@ -143,12 +143,12 @@ pictures: $(VENV)/dev.stamp browser ## generate the pictures for the README and 
 
 VERSION = $(shell $(PY) -c 'import orrery; print(orrery.__version__)')
 
-dist: $(VENV)/dev.stamp ## build the wheel, the source package, the zipped site and the lecture as one file (needs Chrome or Chromium)
+dist: $(VENV)/dev.stamp ## build the wheel, the source package, the zipped site and the lecture as one file (ARGS="--browser PROGRAM" chooses the browser that it needs)
 	rm -rf dist build/dist
 	$(PY) -m hatchling build --directory dist
 	$(BIN)/orrery site build/dist/orrery-site
 	$(PY) -m zipfile --create dist/orrery-$(VERSION)-site.zip build/dist/orrery-site
-	$(BIN)/orrery lesson export lecture dist/orrery-$(VERSION)-lecture.html
+	$(BIN)/orrery lesson export lecture dist/orrery-$(VERSION)-lecture.html $(ARGS)
 
 lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
 	for extra in "run" "dev --extra dev"; do set -- $$extra; name=$$1; shift; \

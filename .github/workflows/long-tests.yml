@@ -13,7 +13,9 @@ jobs:
       matrix:
         first: [1, 2, 3, 4, 5, 6]
     runs-on: ubuntu-latest
-    container: debian:12 # .ci/run installs Debian's browsers
+    container:
+      image: debian:12 # .ci/run installs Debian's browsers
+      options: --init --shm-size=2g
     timeout-minutes: 300
     steps:
       - run: apt-get update -qq && apt-get install -y -qq ca-certificates git python3

@@ -16,13 +16,15 @@ jobs:
       - name: Check that the tag is the version
         run: grep -F "__version__ = \"${GITHUB_REF_NAME#v}\"" backend/orrery/__init__.py
       - run: make test
-      - run: make dist
+      - run: make dist ARGS="--browser google-chrome" # the runner's Chromium has no sandbox
+      - name: Take this version's section from the changelog
+        run: awk '/^## / { section++; next } section == 1' CHANGELOG.md > notes.md
       - uses: actions/upload-artifact@v4
         with:
           name: release
           path: |
             dist/
-            CHANGELOG.md
+            notes.md
       - uses: actions/upload-pages-artifact@v4
         with:
           path: build/dist/orrery-site
@@ -35,7 +37,7 @@ jobs:
       - uses: actions/download-artifact@v5
         with:
           name: release
-      - run: gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --notes-file CHANGELOG.md
+      - run: gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --notes-file notes.md
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
