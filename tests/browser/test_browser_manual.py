@@ -38,6 +38,8 @@ def test_a_site_in_a_subfolder_has_the_manual_offline(chromium, site_address):
     stage = visitor(chromium, site_address)
     stage.page.goto(site_address)
     stage.page.evaluate("navigator.serviceWorker.ready.then(() => true)")
+    for name in ("start/tour.html", "pictures/why.png", "project/examples/gpu.yaml"):
+        assert stage.page.evaluate("name => caches.match(name).then(Boolean)", f"manual/{name}"), name
     stage.page.context.set_offline(True)
     manual = open_help(stage)
     assert manual.url == f"{site_address}manual/start/tour.html"

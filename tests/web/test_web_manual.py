@@ -56,12 +56,12 @@ def test_only_the_manuals_files_are_served_and_each_with_its_type():
         assert "<h1" in (await client.get("/manual", follow_redirects=True)).text
         for path, kind in [
             ("", "text/html"), ("manual.js", "text/javascript"), ("pictures/why.png", "image/png"),
-            ("project/examples/gpu.yaml", "text/plain"),
+            ("project/examples/gpu.yaml", "text/plain"), ("decisions/", "text/html"),
         ]:
             assert (await client.get(f"/manual/{path}")).headers["content-type"].startswith(kind)
         for path in ("nothing.html", "project/pyproject.toml", "%2e%2e/pyproject.toml", "start"):
             refused = await client.get(f"/manual/{path}")
-            assert refused.status_code == 404 and "/manual/" in refused.text
+            assert refused.status_code == 404 and "first page" in refused.text
 
     browse(application(FakeRuns()), visit, SERVER)
 

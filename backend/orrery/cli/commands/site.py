@@ -21,7 +21,8 @@ def command(folder: Path, lessons: tuple[Path, ...], wanted: str, empty: bool, c
     """Build a static site in DIR that works on any web host. Each visitor's browser runs its own cluster.
 
     The first build needs network access to download Pyodide and Python packages, which are cached in ~/.cache/orrery.
-    Every build needs Node, which you can install with: pip install '.[site]'
+    Every build needs Node, which you can install in Orrery's checkout with: pip install '.[site]'
+    For a wheel, write its file name in place of the dot.
 
     The first build also simulates all lessons and scenes, which takes a few minutes.
 

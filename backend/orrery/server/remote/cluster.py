@@ -9,7 +9,7 @@ from orrery.system.features import require_unix
 
 REACHED_WITHIN_S = 5.0
 OLDEST_RAY = (2, 61)  # earlier ones ask for no token unless RAY_AUTH_MODE is set, and before 2.52 never
-INSTALL_RAY = "run \"pip install '.[ray]'\" in Orrery's checkout"
+INSTALL_RAY = "run \"pip install '.[ray]'\" in Orrery's checkout, or with its wheel's file name in place of the dot"
 
 
 class RemoteError(Exception):

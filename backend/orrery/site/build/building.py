@@ -33,7 +33,7 @@ from orrery.site.build.worker_files import worker_files
 INDEX, SERVICE_WORKER, LICENCES = "index.html", "service-worker.js", "licences.txt"
 MANUAL = "manual"
 OF_OUR_MANUAL = b'<meta name="generator" content="Orrery">'
-OFFLINE = (".html", ".css", ".js", ".png")  # of the manual; some hosts refuse to serve examples in Python
+ONLY_ONLINE = ".py"  # some hosts refuse to serve such examples, and the service worker would then keep nothing
 VERSION = re.compile(r"files-[0-9a-f]{12}")
 OWN_TEMPLATES = Path(__file__).parent / "templates"
 
@@ -61,7 +61,7 @@ def build_site(folder: Path, settings: SiteSettings, say: Say, lessons: Callable
     (folder / ".nojekyll").touch()  # GitHub Pages would leave out names that begin with "_"
     worker = templates.get_template(SERVICE_WORKER).render(
         version=version, names=sorted(name for name in files if not name.startswith(STEPS)), steps=STEPS,
-        manual=sorted(f"{MANUAL}/{name}" for name in manual if name.endswith(OFFLINE)),
+        manual=sorted(f"{MANUAL}/{name}" for name in manual if not name.endswith(ONLY_ONLINE)),
     )
     (folder / SERVICE_WORKER).write_text(worker, encoding="utf-8")
     (folder / INDEX).write_text(index, encoding="utf-8")

@@ -18,7 +18,8 @@ LOCKS = Path(__file__).parent / "locks"
 WHEELS = ("--python-version=3.14", "--implementation=cp", "--abi=cp314", "--platform=pyemscripten_2026_0_wasm32")
 FIRST_BUILD = "the first build needs network access"
 NEEDS_NODE = (
-    "building a site needs Node 22.15 or later (not 23.0 to 23.7) and npm; install them with pip install '.[site]'"
+    "building a site needs Node 22.15 or later (not 23.0 to 23.7) and npm; install them with pip install '.[site]' "
+    "in Orrery's checkout, or with its wheel's file name in place of the dot"
 )
 # Node 23 got Zstandard later than Node 22, so the version alone does not tell.
 ASK_NODE = "process.version + ' ' + typeof require('zlib').zstdCompress"

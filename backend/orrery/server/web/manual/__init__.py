@@ -46,7 +46,7 @@ def add_manual(app: FastAPI) -> None:
         """
         async with one_at_a_time:
             files = await asyncio.to_thread(render)
-        address = path or HOME_PAGE
+        address = path if path.rpartition("/")[2] else path + HOME_PAGE
         if address not in files:
-            raise HTTPException(404, "the manual has no such page: its contents are at /manual/")
+            raise HTTPException(404, "the manual has no such page: start from its first page, at manual/")
         return Response(files[address], media_type=MEDIA_TYPES.get(PurePosixPath(address).suffix, "text/plain"))
