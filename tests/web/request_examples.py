@@ -93,6 +93,8 @@ def examples_of(key: str, presenter: Member, student: Member) -> list[Example]:
             ]
         case "GET /static/{path}":
             return [asking(path="build/still.json")]
+        case "GET /manual/{path}":
+            return [asking(path="start/tour.html")]
         case "POST access/presenter":
             return [sending(secret="wrong")]
         case "POST access/code" | "POST class/code":
