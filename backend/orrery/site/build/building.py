@@ -3,7 +3,7 @@
     index.html         the only file whose name stays when its contents change, besides:
     service-worker.js  keeps the site for use without a network
     licences.txt       of all its parts
-    manual/            the manual
+    manual/            the manual, with a list of its files that tells them from those of the user
     files-HASH/        everything else, so that a page never mixes files of two versions
 
 An update keeps the folder of the version before it, for pages that are still open.
@@ -20,7 +20,6 @@ from jinja2 import Environment, FileSystemLoader, select_autoescape
 
 from orrery import __version__
 from orrery.server.web.manual.rendering import manual_files
-from orrery.server.web.manual.sources import HOME_PAGE
 from orrery.server.web.page import TEMPLATES, bundle, static_folder
 from orrery.site.browser.settings import SiteSettings
 from orrery.site.build.licences import OF_THE_PAGE, licences
@@ -31,8 +30,7 @@ from orrery.site.build.prepared import STEPS
 from orrery.site.build.worker_files import worker_files
 
 INDEX, SERVICE_WORKER, LICENCES = "index.html", "service-worker.js", "licences.txt"
-MANUAL = "manual"
-OF_OUR_MANUAL = b'<meta name="generator" content="Orrery">'
+MANUAL, MANUAL_LISTING = "manual", "orrery-files.txt"
 ONLY_ONLINE = ".py"  # some hosts refuse to serve such examples, and the service worker would then keep nothing
 VERSION = re.compile(r"files-[0-9a-f]{12}")
 OWN_TEMPLATES = Path(__file__).parent / "templates"
@@ -78,14 +76,17 @@ def _write(folder: Path, files: Files) -> None:
 
 
 def _write_manual(folder: Path, say: Say) -> Files:
-    """Replaces the manual and returns its files, unless the folder has somebody else's files."""
-    if folder.exists():
-        if not (folder / HOME_PAGE).is_file() or OF_OUR_MANUAL not in (folder / HOME_PAGE).read_bytes():
-            say(f"Leaving out the manual, because Orrery did not create {folder}: rename it to include the manual.")
-            return {}
-        shutil.rmtree(folder)
-    files = manual_files()
-    _write(folder, files)
+    """Replaces the files of the earlier manual, and returns the new ones. Files of the user's are never touched."""
+    files, listing = manual_files(), folder / MANUAL_LISTING
+    earlier = listing.read_text("utf-8", errors="replace").splitlines() if listing.is_file() else []
+    present = {path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.is_file()}
+    foreign = present.difference(earlier)
+    if in_the_way := sorted(foreign.intersection(files) if earlier else foreign):
+        say(f"Leaving out the manual, because Orrery did not create {folder / in_the_way[0]}: move it, and try again.")
+        return {}
+    for name in present.intersection(earlier).difference(files, [MANUAL_LISTING]):
+        (folder / name).unlink()
+    _write(folder, {MANUAL_LISTING: "\n".join([MANUAL_LISTING, *files]).encode(), **files})
     return files
 
 
