@@ -46,6 +46,18 @@ def test_a_node_controller_without_permissions_does_not_promise_a_past_deadline(
     assert "only at" not in cluster.assert_answer("host:worker-1", "node-lifecycle controller", "worker-1 is off")
 
 
+def test_a_deleted_pod_waits_until_its_kubelet_watches_again():
+    cluster = small()
+    cluster.apply(text_of(workload("web")))
+    name = cluster.pod("web")["metadata"]["name"]
+    cluster.fault("crash-host", 30, host="cp-1")
+    cluster.fault("heal-all", 8)
+    cluster.run(f"kubectl delete pod {name} --wait=false")
+    cluster.assert_answer(name, "stays Terminating", "has lost its watch", "tries again at")
+    cluster.wait(70)
+    assert name not in cluster.run("kubectl get pods")
+
+
 def test_after_its_quota_is_deleted_a_workload_waits_for_the_next_attempt():
     cluster = small()
     cluster.run("kubectl create quota few --hard=pods=1; sleep 2")
