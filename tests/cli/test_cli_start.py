@@ -1,7 +1,6 @@
 """The README's ways to start Orrery, and its largest cluster."""
 
 import os
-import shutil
 import signal
 import subprocess
 import sys
@@ -10,6 +9,7 @@ from contextlib import contextmanager
 import httpx
 import psutil
 import pytest
+from checkouts import copy_checkout
 from http_clients import http_client
 from live_server import ROOT
 from waiting import HANG_S, until
@@ -64,12 +64,7 @@ def test_make_run_opens_the_page_and_for_a_class_its_private_address(tmp_path, m
 
 
 def test_uv_installs_the_locked_versions_and_starts_the_demo(tmp_path):
-    """The copy includes the built page, which `make setup` has made in the same way."""
-    copy = tmp_path / "내 Orrery"
-    shutil.copytree(ROOT, copy, ignore=lambda folder, names: [
-        name for name in names
-        if name in ("node_modules", "__pycache__") or (folder == str(ROOT) and name.startswith((".", "build", "artif")))
-    ])
+    copy = copy_checkout(tmp_path / "내 Orrery")
 
     def uv(arguments):
         return ["uv", "run", "start.py", *arguments.split()]
