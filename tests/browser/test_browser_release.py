@@ -18,7 +18,7 @@ def test_the_site_and_the_lecture_of_a_release_run(chromium, headless, tmp_path)
     copy, venv = copy_checkout(tmp_path / "checkout"), ROOT / ".venv"
     make = ["make", "dist", f"VENV={venv}", f"--assume-old={venv}/dev.stamp", f"ARGS=--browser {headless}"]
     subprocess.run(make, cwd=copy, check=True)
-    files = {path.name.removeprefix(f"orrery-{__version__}"): path for path in (copy / "dist").iterdir()}
+    files = {path.name.partition(__version__)[2]: path for path in (copy / "dist").iterdir()}
     assert sorted(files) == ["-lecture.html", "-py3-none-any.whl", "-site.zip", ".tar.gz"]
 
     shutil.unpack_archive(files["-site.zip"], tmp_path / "host")
