@@ -59,7 +59,7 @@ def _result(
     status = report.status_of(entry)
     return {
         "ruleId": rule, "level": level, "message": {"text": text}, "locations": [{"physicalLocation": location}],
-        "partialFingerprints": {
+        "partialFingerprints": {  # for other consumers: GitHub only uses its own hash of the line
             "subject/v1": f"{rule}:{with_aspect(stable_subject(rule, entry.subject), entry.aspect)}",
         },
         **({"baselineState": _BASELINE_STATES[status]} if status else {}),
