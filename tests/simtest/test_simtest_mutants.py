@@ -33,6 +33,18 @@ def test_nothing_is_found_in_whole_clusters_without_a_planted_bug() -> None:
     assert control(1, ["cluster"]) == (6, [])
 
 
+def test_every_bug_can_still_be_planted() -> None:
+    """Most are hunted only in a share of the long tests, which would notice a renamed function much later."""
+    stale = []
+    for name, mutant in MUTANTS.items():
+        try:
+            with mutant.plant():
+                pass
+        except (KeyError, AttributeError):
+            stale.append(name)
+    assert stale == []
+
+
 def test_there_are_at_least_70_planted_bugs() -> None:
     assert len(MUTANTS) >= 70
     assert all(mutant.sentence and " " not in mutant.name for mutant in MUTANTS.values())

@@ -67,7 +67,7 @@ def pods_deleted_before_they_stop() -> Planted:
 
 
 def evictions_ignore_the_budget() -> Planted:
-    return swap(pod_eviction, _budget_of=lambda cacher, exchange, pod: None)
+    return swap(pod_eviction, _budgets_of=lambda cacher, exchange, pod: [])
 
 
 def evictions_take_no_disruption() -> Planted:
