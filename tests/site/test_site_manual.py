@@ -42,6 +42,20 @@ def test_the_users_own_folder_is_kept(write, tmp_path):
     assert pages(tmp_path) == {"week-1.html": "mine"}
 
 
+def test_a_link_to_the_users_pages_is_not_written_through(write, tmp_path):
+    for name in ("own", "manual"):
+        (tmp_path / name).mkdir()
+    (tmp_path / "own/tour.html").write_text("mine")
+    (tmp_path / "manual/start").symlink_to(tmp_path / "own")
+    assert "move it" in write("start/tour.html", folder=tmp_path / "manual")
+    assert pages(tmp_path / "own") == {"tour.html": "mine"}
+
+
+def test_a_hidden_file_is_not_in_the_way(write, tmp_path):
+    (tmp_path / ".DS_Store").touch()
+    assert write("index.html") == ""
+
+
 def test_the_folder_may_be_a_link(write, tmp_path):
     (tmp_path / "elsewhere").mkdir()
     (tmp_path / "manual").symlink_to(tmp_path / "elsewhere")

@@ -79,14 +79,15 @@ def _write_manual(folder: Path, say: Say) -> Files:
     """Replaces the files of the earlier manual, and returns the new ones. Files of the user's are never touched."""
     files, listing = manual_files(), folder / MANUAL_LISTING
     earlier = listing.read_text("utf-8", errors="replace").splitlines() if listing.is_file() else []
-    present = {path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.is_file()}
-    foreign = present.difference(earlier)
-    if in_the_way := sorted(foreign.intersection(files) if earlier else foreign):
-        say(f"Leaving out the manual, because Orrery did not create {folder / in_the_way[0]}: move it, and try again.")
+    needed = [folder / name for name in files if name not in earlier] if earlier else sorted(folder.glob("[!.]*"))
+    if in_the_way := next((path for path in needed if path.exists()), None):
+        say(f"Leaving out the manual, because Orrery did not create {in_the_way}: move it, and try again.")
         return {}
-    for name in present.intersection(earlier).difference(files, [MANUAL_LISTING]):
-        (folder / name).unlink()
-    _write(folder, {MANUAL_LISTING: "\n".join([MANUAL_LISTING, *files]).encode(), **files})
+    outdated = set(earlier).difference(files)
+    for path in sorted(folder.rglob("*")):
+        if path.is_file() and path.relative_to(folder).as_posix() in outdated:
+            path.unlink()
+    _write(folder, {MANUAL_LISTING: "\n".join(files).encode(), **files})
     return files
 
 
