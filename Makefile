@@ -152,7 +152,7 @@ dist: $(VENV)/dev.stamp ## build the wheel, the source package, the zipped site 
 
 lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
 	for extra in "run" "dev --extra dev"; do set -- $$extra; name=$$1; shift; \
-	    $(BIN)/uv pip compile --quiet --universal --generate-hashes --no-annotate --no-emit-index-url \
+	    $(BIN)/uv pip compile --quiet --upgrade --universal --generate-hashes --no-annotate --no-emit-index-url \
 	        --python-version 3.11 --custom-compile-command "make lock" "$$@" \
 	        pyproject.toml --output-file requirements/$$name.txt || exit 1; done
 	$(NPM) update --package-lock-only --ignore-scripts --no-audit --no-fund
