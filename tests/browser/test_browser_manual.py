@@ -34,6 +34,16 @@ def test_the_help_of_a_view_opens_its_page_in_the_chosen_theme(stage):
     assert len(grounds) == 2
 
 
+@pytest.mark.needs_server
+def test_the_help_in_a_lesson_opens_its_keys(stage):
+    stage.open()
+    stage.page.evaluate("location.hash = '#/study/lecture'")
+    stage.part("lesson-more").click()
+    with stage.page.context.expect_page() as opened:
+        stage.part("lesson-manual").click()
+    opened.value.locator(":target", has_text="During the lesson").wait_for()
+
+
 def test_a_site_in_a_subfolder_has_the_manual_offline(chromium, site_address):
     stage = visitor(chromium, site_address)
     stage.page.goto(site_address)

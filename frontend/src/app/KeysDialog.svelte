@@ -4,7 +4,7 @@
   import { presentation } from '../settings/presentation.svelte';
   import { ENTRIES, keyOf } from './entries';
   import { SHORTCUTS } from './keyboard';
-  import { openManual } from './manual';
+  import { openManual } from '../actions/manual';
 
   const NAMES: Record<string, string> = { ' ': 'Space', ArrowRight: '→', ArrowLeft: '←', PageDown: 'PgDn', PageUp: 'PgUp', Escape: 'Esc' };
   const keysOf = (keys: readonly string[]) => keys.map((key) => NAMES[key] ?? (key.length > 1 ? key : key.toUpperCase()));

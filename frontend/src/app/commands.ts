@@ -15,7 +15,7 @@ import { activate } from '../actions/menus/click.svelte';
 import { anchorOf, CLUSTER, menu } from '../state/menu.svelte';
 import { dialogs } from '../state/dialogs.svelte';
 import { presentation } from '../settings/presentation.svelte';
-import { openManual } from './manual';
+import { openManual } from '../actions/manual';
 import { side } from './side.svelte';
 import { toggleStage } from '../views/toggleStage';
 import { playOrPause, skip } from './transport';
