@@ -61,13 +61,17 @@ def test_only_the_manuals_files_are_served_and_each_with_its_type():
             assert (await client.get(f"/manual/{path}")).headers["content-type"].startswith(kind)
         for path in ("nothing.html", "project/pyproject.toml", "%2e%2e/pyproject.toml", "start"):
             refused = await client.get(f"/manual/{path}")
-            assert refused.status_code == 404 and "first page" in refused.text
+            assert refused.status_code == 404 and "first page" in refused.json()["error"]["message"]
+        for path in ("nothing.html", "start/", "start/tour/more.html"):
+            shown = await client.get(f"/manual/{path}", headers={"accept": "text/html,*/*"})
+            links = {urljoin(str(shown.url), link) for link in Parsed(shown.text).links}
+            assert shown.status_code == 404 and f"{SERVER}/manual/index.html" in links
 
     browse(application(FakeRuns()), visit, SERVER)
 
 
 def test_each_view_has_a_page(pages):
-    named = re.findall(r"(?m)^  \w+: '([^'#]+)#?(.*)',$", (ROOT / "frontend/src/app/manual.ts").read_text())
+    named = re.findall(r"(?m)^  \w+: '([^'#]+)#?(.*)',$", (ROOT / "frontend/src/actions/manual.ts").read_text())
     assert len(named) >= 20
     assert [(name, anchor) for name, anchor in named if anchor not in ("", *pages[name].ids)] == []
 

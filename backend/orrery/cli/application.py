@@ -65,6 +65,8 @@ def application() -> None:
     Every component uses its real algorithm, on simulated machines and in virtual time. `orrery serve` shows the cluster
     in a browser; `orrery run` runs it without one. The same seed, configuration and script produce the same trace, byte
     for byte, on any machine.
+
+    While `orrery serve` runs, the manual is at http://localhost:8000/manual/.
     """
 
 

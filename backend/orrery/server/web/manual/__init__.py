@@ -8,8 +8,8 @@ import asyncio
 from functools import cache
 from pathlib import PurePosixPath
 
-from fastapi import FastAPI, Response
-from fastapi.responses import RedirectResponse
+from fastapi import FastAPI, Request, Response
+from fastapi.responses import HTMLResponse, RedirectResponse
 from starlette.exceptions import HTTPException
 
 from orrery.runner.contents import returns
@@ -38,15 +38,19 @@ def add_manual(app: FastAPI) -> None:
 
     @app.get("/manual/{path:path}")
     @returns(media_type="*/*")
-    async def manual(path: str) -> Response:
+    async def manual(path: str, request: Request) -> Response:
         """Returns a page of the manual, or a picture or an example that it links to.
 
         `path`: The file's path, which may contain slashes. The first page has an empty path.
-        404: There is no such file.
+        404: There is no such file. A browser gets a page that says so.
         """
         async with one_at_a_time:
             files = await asyncio.to_thread(render)
         address = path if path.rpartition("/")[2] else path + HOME_PAGE
         if address not in files:
+            if "text/html" in request.headers.get("accept", ""):
+                from orrery.server.web.manual.rendering import missing_page
+
+                return HTMLResponse(missing_page(address), 404)
             raise HTTPException(404, "the manual has no such page: start from its first page, at manual/")
         return Response(files[address], media_type=MEDIA_TYPES.get(PurePosixPath(address).suffix, "text/plain"))

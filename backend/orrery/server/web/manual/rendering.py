@@ -11,7 +11,7 @@ from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
 from orrery import __version__
-from orrery.server.web.manual.sources import INDEX, address_of, anchor_of, source_folder
+from orrery.server.web.manual.sources import HOME_PAGE, INDEX, address_of, anchor_of, source_folder
 
 TEMPLATES = Path(__file__).parent / "templates"
 PLAIN_FILES = ("manual.css", "manual.js")
@@ -19,6 +19,7 @@ LINK_ATTRIBUTES = {"link_open": "href", "image": "src"}
 COMMENT = re.compile(r"(?m)^<!--.*-->$")
 
 _MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
+_TEMPLATES = Environment(loader=FileSystemLoader(TEMPLATES), autoescape=True)
 
 
 class ManualPage(NamedTuple):
@@ -46,13 +47,20 @@ def manual_files() -> dict[str, bytes]:
         heading: {address_of(source): pages[source].title for source in sources}
         for heading, sources in pages[INDEX].links.items() if sources
     }
-    template = Environment(loader=FileSystemLoader(TEMPLATES), autoescape=True).get_template("manual.html")
-    for source, page in pages.items():
-        address = address_of(source)
-        top = "../" * address.count("/")
-        html = template.render(page=page, address=address, top=top, contents=contents, version=__version__)
-        files[address] = html.encode()
-    return files
+    return files | {address_of(source): _document(page, address_of(source), contents) for source, page in pages.items()}
+
+
+def missing_page(address: str) -> bytes:
+    """Returns the page for an address that the manual does not have."""
+    home = "../" * address.count("/") + HOME_PAGE
+    html = f'<h1>No such page</h1><p>The manual has no page at this address. Try its <a href="{home}">contents</a>.</p>'
+    return _document(ManualPage("No such page", html, {}), address, {})
+
+
+def _document(page: ManualPage, address: str, contents: dict[str, dict[str, str]]) -> bytes:
+    top = "../" * address.count("/")
+    template = _TEMPLATES.get_template("manual.html")
+    return template.render(page=page, address=address, top=top, contents=contents, version=__version__).encode()
 
 
 def _page(source: str, text: str) -> ManualPage:
