@@ -41,6 +41,7 @@ NEITHER = {
     **dict.fromkeys((
         "pipx install uv", "brew install uv", "winget install astral-sh.uv", "wsl --shutdown",
         "brew install python@3.13", "winget install Python.Python.3.13",
+        "uv tool install FILE", "uv tool update-shell",
     ), "sets up the real machine"),
     "kill -9": "the sentence is about the process of the server",
     "kubeadm config print init-defaults": "a real kubeadm makes the file that the sentence is about",
@@ -152,7 +153,7 @@ def terminal_on(cluster: str) -> TerminalClient:
 
 
 def is_only_read(command: str) -> bool:
-    return program(command) in READ_ONLY and command not in IN_THE_TERMINAL
+    return program(command) in READ_ONLY and command not in {*IN_THE_TERMINAL, *NEITHER}
 
 
 def problem(terminal: TerminalClient, line: str) -> str:

@@ -31,7 +31,7 @@ def _page(title: str, source: str, introduction: str, sections: dict[str, list[t
 def scenes() -> str:
     sections = {chapter.title: [(f"`{one.id}`", one.title, one.text) for one in chapter.scenes] for chapter in CHAPTERS}
     introduction = (
-        f"These {len(SCENES)} demonstrations are available under *Scenes*. Open `#/present/ID` to "
+        f"These {len(SCENES)} demonstrations are available under *Teach*. Open `#/present/ID` to "
         "[present](../start/tour.md#scenes-and-presenting) one,\n"
         "or use `scene: ID` to include it in a [lesson](lessons.md)."
     )
