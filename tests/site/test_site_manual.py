@@ -1,5 +1,7 @@
 """An update of a site replaces its manual, but never a file that the user has made."""
 
+import shutil
+
 import pytest
 
 from orrery.site.build import building
@@ -42,9 +44,13 @@ def test_the_users_own_folder_is_kept(write, tmp_path):
     assert pages(tmp_path) == {"week-1.html": "mine"}
 
 
-def test_a_link_to_the_users_pages_is_not_written_through(write, tmp_path):
+@pytest.mark.parametrize("is_update", [False, True])
+def test_a_link_to_the_users_pages_is_not_written_through(write, tmp_path, is_update):
     for name in ("own", "manual"):
         (tmp_path / name).mkdir()
+    if is_update:
+        write("start/tour.html", folder=tmp_path / "manual")
+        shutil.rmtree(tmp_path / "manual/start")
     (tmp_path / "own/tour.html").write_text("mine")
     (tmp_path / "manual/start").symlink_to(tmp_path / "own")
     assert "move it" in write("start/tour.html", folder=tmp_path / "manual")

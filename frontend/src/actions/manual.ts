@@ -27,8 +27,8 @@ const PAGES: Record<ViewName | 'lesson', string> = {
   check: 'workloads/check.html',
 };
 
-/** Opens the help for the view, or for the lesson if this window leads one. */
-export function openManual(): void {
-  const isInLesson = teaching.isDesk || (store.prepared !== '' && teaching.leads);
-  window.open(`manual/${PAGES[isInLesson ? 'lesson' : route.view]}`, '_blank', 'noopener');
-}
+export const openPage = (name: keyof typeof PAGES): void =>
+  void window.open(`manual/${PAGES[name]}`, '_blank', 'noopener');
+
+/** Opens the help for the view, or for the lesson while this window leads through a prepared step. */
+export const openManual = (): void => openPage(store.prepared !== '' && teaching.leads ? 'lesson' : route.view);

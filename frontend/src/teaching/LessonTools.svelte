@@ -9,7 +9,7 @@
   import { LESSON_KEYS, move } from './keys';
   import { lessonSource } from './lessonSource.svelte';
   import Scrubber from './Scrubber.svelte';
-  import { openManual } from '../actions/manual';
+  import { openPage } from '../actions/manual';
   import { teaching } from '../actions/teaching.svelte';
 
   const { playing }: { playing: PlayingLesson } = $props();
@@ -37,7 +37,7 @@
   <Dropdown class="button rigid" label={t('top.menu')} testid="lesson-more" opens="above-end">
     {#snippet face()}<Icon name="menu" />{/snippet}
     {#each others as { keys, word, act } (word)}<button class="list-row between gap-16" onclick={act}>{t(word)}<kbd>{keys[0]!.toUpperCase()}</kbd></button>{/each}
-    {#if access.may('server')}<button class="list-row" data-testid="lesson-manual" onclick={openManual}>{t('top.manual')}</button>{/if}
+    {#if access.may('server')}<button class="list-row" data-testid="lesson-manual" onclick={() => openPage('lesson')}>{t('top.manual')}</button>{/if}
     <button class="list-row" data-testid="lesson-end" onclick={() => teaching.send('end')}>{t('teach.end')}</button>
   </Dropdown>
   {#if lessonSource.playback && !settings.upright}<Scrubber playback={lessonSource.playback} />{/if}

@@ -13,7 +13,7 @@ import hashlib
 import os
 import re
 import shutil
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, select_autoescape
@@ -79,8 +79,7 @@ def _write_manual(folder: Path, say: Say) -> Files:
     """Replaces the files of the earlier manual, and returns the new ones. Files of the user's are never touched."""
     files, listing = manual_files(), folder / MANUAL_LISTING
     earlier = listing.read_text("utf-8", errors="replace").splitlines() if listing.is_file() else []
-    needed = [folder / name for name in files if name not in earlier] if earlier else sorted(folder.glob("[!.]*"))
-    if in_the_way := next((path for path in needed if path.exists()), None):
+    if in_the_way := next(_not_ours(folder, files, earlier), None):
         say(f"Leaving out the manual, because Orrery did not create {in_the_way}: move it, and try again.")
         return {}
     outdated = set(earlier).difference(files)
@@ -89,6 +88,16 @@ def _write_manual(folder: Path, say: Say) -> Files:
             path.unlink()
     _write(folder, {MANUAL_LISTING: "\n".join(files).encode(), **files})
     return files
+
+
+def _not_ours(folder: Path, files: Files, earlier: list[str]) -> Iterator[Path]:
+    """Yields what the user has put where the manual would be written, including links to other places."""
+    if not earlier:
+        yield from sorted(folder.glob("[!.]*"))
+    for name in files:
+        path = folder / name
+        if path.resolve() != folder.resolve() / name or (path.exists() and name not in earlier):
+            yield path
 
 
 def _earlier_version(folder: Path) -> str:
