@@ -11,7 +11,7 @@ from samples import one_in
 from terminal_client import default_run
 
 from orrery.apiserver import RequestAuthorized
-from orrery.cluster import default_config
+from orrery.cluster import default_config, parse
 from orrery.kernel import SECOND, localized
 from orrery.kernel.faults import FAULTS, Fault
 from orrery.machinery.objects import dig, pod_is_ready
@@ -279,9 +279,11 @@ def test_a_scene_does_not_change_the_users_objects() -> None:
 
 @pytest.mark.long
 def test_a_cluster_with_any_fault_is_not_free_for_scenes() -> None:
-    run = default_run(SEED)
+    run = Simulation(SEED, parse("{apiVersion: orrery.dev/v1, kind: Cluster, workers: [{name: worker-1, zone: a}]}"))
+    dns = next(each.name for each in run.projections.objects.all_of(PODS) if each.name.startswith("coredns"))
     targets: dict[str, dict[str, str]] = {
         "process": {"component": "cp-1/kube-scheduler"}, "link": {"a": "cp-2", "b": "cp-3"}, "network": {},
+        "container": {"pod": f"kube-system/{dns}"}, "zone": {"zone": "a"},
     }
     for fault in FAULTS.values():
         if isinstance(fault, Fault):
@@ -290,7 +292,7 @@ def test_a_cluster_with_any_fault_is_not_free_for_scenes() -> None:
             run.actions.fault(fault.name, **targets.get(fault.target, {"host": "cp-1"}), **given)
             assert not is_free(run), fault.name
             run.actions.fault("heal-all")
-            run.kernel.run_for(SECOND)
+            run.kernel.run_for(30 * SECOND)  # the next fault needs a cluster that has recovered
             assert is_free(run), fault.name
 
 
