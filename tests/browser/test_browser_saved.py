@@ -182,7 +182,8 @@ def test_a_viewer_of_a_class_saves_the_run(chromium: Browser, tmp_path: Path) ->
     server = classroom.start(tmp_path)
     try:
         viewer = Stage(chromium.new_page(locale="en-US"), server, False)
-        viewer.open()
+        viewer.page.goto(f"{server.address}/?lang=en#/stage")  # `open` would move the clock, which a viewer may not
+        viewer.expect(lambda: viewer.page.locator("main [data-component]").count() > 15)
         viewer.part("share").click()
         file = opened(chromium, save(viewer, "share-page", tmp_path))
         file.expect(lambda: file.page.locator("main [data-component]").count() > 5)
