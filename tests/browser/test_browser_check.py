@@ -55,13 +55,11 @@ def test_dropped_files_are_checked_and_a_fix_is_applied(stage):
 
 @pytest.mark.long
 def test_a_cell_plays_its_failure(stage):
-    stage.time.read_along()  # pressing End would skip the sentence
     drop(stage, text_of(workload("cart"), service("cart")))
     report_is_whole(stage)
     stage.part("check-cell-default/cart-0").click()
     stage.part("check-watch").click()
-    said = "and the only cart Pod r"
-    stage.wait("the outage is on the screen", lambda: said in stage.shown("narration"))
+    stage.wait("the outage's story has ended", lambda: "cart came back after 5 min" in stage.shown("narration"))
 
 
 @pytest.mark.site_sample
