@@ -1,4 +1,4 @@
-"""`make dist` builds a release's files, and those for people without Python work in a browser."""
+"""`make dist` builds four files. The zipped site and the lecture open in a browser without Python."""
 
 import shutil
 import subprocess
