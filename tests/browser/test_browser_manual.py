@@ -9,9 +9,9 @@ pytestmark = pytest.mark.integration
 GROUND = "() => getComputedStyle(document.body).backgroundColor"
 
 
-def open_help(stage):
+def open_help(stage, button="manual"):
     with stage.page.context.expect_page() as opened:
-        stage.part("manual").click()
+        stage.part(button).click()
     opened.value.wait_for_load_state()
     return opened.value
 
@@ -35,13 +35,28 @@ def test_the_help_of_a_view_opens_its_page_in_the_chosen_theme(stage):
 
 
 @pytest.mark.needs_server
+def test_a_page_is_printed_without_menus_and_is_legible_in_either_theme(stage):
+    stage.open()
+    for theme in ("light", "dark"):
+        stage.set_appearance((1280, 720), theme, "en")
+        manual = open_help(stage)
+        manual.get_by_role("link", name="Install", exact=True).first.click()
+        manual.get_by_role("heading", name="Windows").wait_for()
+        manual.emulate_media(media="print")
+        manual.locator("nav").wait_for(state="hidden")
+        manual.evaluate(f"() => {{ {AXE.read_text()} }}")
+        assert manual.evaluate(WCAG, "html") == []
+        manual.close()
+
+
+@pytest.mark.needs_server
 def test_the_help_in_a_lesson_opens_its_keys(stage):
     stage.open()
     stage.page.evaluate("location.hash = '#/study/lecture'")
     stage.part("lesson-more").click()
-    with stage.page.context.expect_page() as opened:
-        stage.part("lesson-manual").click()
-    opened.value.locator(":target", has_text="During the lesson").wait_for()
+    open_help(stage, "lesson-manual").locator(":target", has_text="During the lesson").wait_for()
+    stage.page.keyboard.press("?")
+    open_help(stage, "keys-manual").locator(":target", has_text="During the lesson").wait_for()
 
 
 def test_a_site_in_a_subfolder_has_the_manual_offline(chromium, site_address):

@@ -31,7 +31,7 @@
     <div class="grid items-baseline gap-12 pad-4-0"><dt class="flex gap-6"><kbd>{'Shift'}</kbd><kbd>{'← ↑ ↓ →'}</kbd></dt><dd>{t('key.pan')}</dd></div>
     <div class="grid items-baseline gap-12 pad-4-0"><dt class="flex gap-6"><kbd>{'Enter'}</kbd></dt><dd>{t('key.open')}</dd></div>
   </dl>
-  {#snippet actions()}<button class="button" onclick={() => (presentation.help = false)}>{t('share.close')}</button><button class="button" data-need="server" onclick={openManual}>{t('top.manual')}</button>{/snippet}
+  {#snippet actions()}<button class="button" onclick={() => (presentation.help = false)}>{t('share.close')}</button><button class="button" data-need="server" data-testid="keys-manual" onclick={openManual}>{t('top.manual')}</button>{/snippet}
 </Dialog>
 
 <style>
