@@ -1,5 +1,5 @@
 # The build stage has the whole source; only the finished environment goes on.
-FROM python:3.13-slim AS build
+FROM python:3.14-slim AS build
 WORKDIR /src
 ENV PIP_NO_CACHE_DIR=1 PIP_DISABLE_PIP_VERSION_CHECK=1
 RUN python -m venv /opt/orrery
@@ -14,7 +14,7 @@ COPY static static
 COPY backend backend
 RUN /opt/orrery/bin/pip install --no-deps .
 
-FROM python:3.13-slim
+FROM python:3.14-slim
 RUN useradd --system --uid 10001 --create-home --home-dir /var/lib/orrery orrery
 COPY --from=build /opt/orrery /opt/orrery
 ENV PATH=/opt/orrery/bin:$PATH PYTHONUNBUFFERED=1

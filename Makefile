@@ -5,10 +5,11 @@ BIN  := $(VENV)/bin
 PY   := $(BIN)/python
 PIP  := $(PY) hatch_build.py pip
 NPM  := $(PY) hatch_build.py npm
-# The first of these that is Python 3.11 to 3.14 makes the environment; `make PYTHON=...` chooses another. The system's
-# own comes first: distributions build theirs to be fast, and a simulation is as fast as its Python.
-PYTHON ?= $(shell for p in /usr/bin/python3 python3 python3.14 python3.13 python3.12 python3.11; do \
-    $$p -c 'import sys, ensurepip, venv; sys.exit(not 11 <= sys.version_info.minor <= 14)' 2>/dev/null && { echo $$p; break; }; done)
+MINOR := $(shell cat .python-version)
+IS_SUITABLE := -c 'import sys; sys.exit(not sys.version.startswith("$(MINOR)."))' 2>/dev/null
+# `make PYTHON=...` chooses another Python for the environment. The system's own comes first: distributions build theirs
+# to be fast, and a simulation is as fast as its Python.
+PYTHON ?= $(shell for p in /usr/bin/python$(MINOR) python$(MINOR) python3; do $$p $(IS_SUITABLE) && { echo $$p; break; }; done)
 
 PACKAGE  := pyproject.toml hatch_build.py $(wildcard backend/orrery/machinery/extract.py)
 FRONTEND := $(shell find frontend -name node_modules -prune -o -type f -print)
@@ -58,7 +59,7 @@ check-python: $(VENV)/dev.stamp
 check-frontend: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json
 	$(NPM) run check
 
-pythons: $(VENV)/dev.stamp ## create an environment for every other installed Python, so that tests can compare digests
+pythons: $(VENV)/dev.stamp ## create an environment for every newer installed Python, so that tests can compare digests
 	@$(PY) tests/support/pythons.py
 
 kubectl: $(VENV)/dev.stamp
@@ -153,22 +154,20 @@ dist: $(VENV)/dev.stamp ## build the wheel, the source package, the zipped site 
 lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
 	for extra in "run" "dev --extra dev"; do set -- $$extra; name=$$1; shift; \
 	    $(BIN)/uv pip compile --quiet --upgrade --universal --generate-hashes --no-annotate --no-emit-index-url \
-	        --python-version 3.11 --custom-compile-command "make lock" "$$@" \
+	        --python-version $(MINOR) --custom-compile-command "make lock" "$$@" \
 	        pyproject.toml --output-file requirements/$$name.txt || exit 1; done
 	$(NPM) update --package-lock-only --ignore-scripts --no-audit --no-fund
 	$(PY) tests/site/site_locks.py
 	$(MAKE) --no-print-directory wheels
 
 # yattag has no wheel at all, and needs no compiler.
-wheels: $(VENV)/dev.stamp ## check that the locked packages have wheels for every platform and Python listed in the README
+wheels: $(VENV)/dev.stamp ## check that the locked packages have wheels for every platform listed in the manual
 	for platform in x86_64-manylinux_2_28 aarch64-manylinux_2_28 x86_64-apple-darwin aarch64-apple-darwin; do \
-	    for version in 3.11 3.12 3.13 3.14; do echo "$$platform, Python $$version"; for lock in run dev; do \
+	    echo $$platform; for lock in run dev; do \
 	        $(BIN)/uv pip install --quiet --dry-run --target build/wheels --python $(PY) --python-platform $$platform \
-	            --python-version $$version --only-binary :all: --no-binary yattag --no-deps \
-	            -r requirements/$$lock.txt || exit 1; done; done; done
-	for version in 3.11 3.12 3.13 3.14; do echo "Windows, Python $$version"; \
-	    $(BIN)/uv pip install --quiet --dry-run --target build/wheels --python $(PY) --python-platform windows \
-	        --python-version $$version --only-binary :all: --no-deps -r requirements/run.txt || exit 1; done
+	            --only-binary :all: --no-binary yattag --no-deps -r requirements/$$lock.txt || exit 1; done; done
+	$(BIN)/uv pip install --quiet --dry-run --target build/wheels --python $(PY) --python-platform windows \
+	    --only-binary :all: --no-deps -r requirements/run.txt
 
 lowest: $(VENV)/dev.stamp ## start the server with the lowest versions that pyproject.toml allows
 	$(BIN)/uv venv --quiet --clear --python $(PY) build/lowest
@@ -185,13 +184,17 @@ clean: ## delete everything that was built or installed here
 
 # ---- set-up ----------------------------------------------------------------------------------------------------------
 
-GET_PYTHON = $(if $(filter Darwin,$(shell uname)),with 'brew install python@3.13',on Debian 12 or Ubuntu 24.04 with 'sudo apt-get install python3-venv')
+GET_PYTHON = $(if $(filter Darwin,$(shell uname)),'brew install python@$(MINOR)',your package manager)
 
-$(PY):
+# An environment is replaced if its Python is gone or has another version.
+NEW_VENV := $(if $(realpath $(PY)$(MINOR)),,new-venv)
+
+.PHONY: new-venv
+new-venv:
 	@[ ! -d $(VENV)/Scripts ] || { echo "$(VENV) was made on Windows: give Windows and WSL a clone each, or delete that folder." >&2; exit 1; }
-	@$(or $(PYTHON),false) -c 'import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))' 2>/dev/null || { echo "Orrery needs Python 3.11 to 3.14 with the 'venv' module, but none was found: install one ($(GET_PYTHON)), name it with 'make PYTHON=/path/to/python3', or use 'uv run start.py', which downloads one." >&2; exit 1; }
-	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "This Python has no 'venv' module: on Debian or Ubuntu run 'sudo apt-get install python3-venv', then run make again." >&2; exit 1; }
-	@$(PYTHON) -m venv $(VENV) && [ -e $(PY) ] || { echo "$(VENV) could not be created: delete that folder, make sure that this disk supports symlinks, and run make again." >&2; exit 1; }
+	@$(or $(PYTHON),false) $(IS_SUITABLE) || { echo "make needs Python $(MINOR), but did not find it: install it with $(GET_PYTHON), name it with 'make PYTHON=/path/to/python3', or use 'uv run start.py', which downloads it." >&2; exit 1; }
+	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "This Python has no 'venv' module: on Debian or Ubuntu run 'sudo apt-get install python$(MINOR)-venv', then run make again." >&2; exit 1; }
+	@$(PYTHON) -m venv $(if $(wildcard $(VENV)/pyvenv.cfg),--clear) $(VENV) && [ -e $(PY) ] || { echo "$(VENV) could not be created: delete that folder, make sure that this disk supports symlinks, and run make again." >&2; exit 1; }
 
 # An environment that an earlier release has made has the same files under the distribution name "orrery".
 REMOVE_OLD_NAME = $(if $(wildcard $(VENV)/lib/*/site-packages/orrery-[0-9]*.dist-info),$(BIN)/pip uninstall --quiet --yes orrery)
@@ -199,7 +202,7 @@ REMOVE_OLD_NAME = $(if $(wildcard $(VENV)/lib/*/site-packages/orrery-[0-9]*.dist
 # The lock files list every package, so pip resolves nothing (--no-deps). Debian's pip would otherwise refuse a locked
 # package with extras as soon as a newer release of it exists.
 # Running needs the locked dependencies; the package itself is built in an isolated environment, which brings Node.
-$(VENV)/run.stamp: $(PY) requirements/run.txt $(PACKAGE) $(FRONTEND)
+$(VENV)/run.stamp: $(NEW_VENV) requirements/run.txt $(PACKAGE) $(FRONTEND)
 	@$(REMOVE_OLD_NAME)
 	@[ -e $(VENV)/dev.stamp ] || $(PIP) install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/run.txt
 	@[ -e $(VENV)/dev.stamp ] || { echo "Installing Orrery; building the browser bundle takes about half a minute the first time."; $(PIP) install --quiet --disable-pip-version-check --no-deps --editable .; }
@@ -207,7 +210,7 @@ $(VENV)/run.stamp: $(PY) requirements/run.txt $(PACKAGE) $(FRONTEND)
 	@touch $@
 
 # Developing has the build's requirements at hand (Node too), so that the build needs no environment of its own.
-$(VENV)/dev.stamp: $(PY) requirements/dev.txt $(PACKAGE) $(FRONTEND)
+$(VENV)/dev.stamp: $(NEW_VENV) requirements/dev.txt $(PACKAGE) $(FRONTEND)
 	@$(REMOVE_OLD_NAME)
 	@echo "Installing Orrery and its test dependencies; this takes about two minutes the first time."
 	$(PIP) install --quiet --disable-pip-version-check --no-compile --no-deps --require-hashes -r requirements/dev.txt

@@ -36,7 +36,7 @@ EXTRACTOR = ROOT / "backend" / "orrery" / "machinery" / "extract.py"
 MANUAL = ("docs", "examples", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "frontend/README.md")
 STAMP = ".stamp"
 LOG = Path("build", "install.log")
-OLDEST_PYTHON = (3, 11)
+OLDEST_PYTHON = (3, 14)
 FAILURE = "orrery: error: "
 NPM_WAITS = ("--fetch-timeout=60000", "--fetch-retry-maxtimeout=10000")  # its defaults make a firewall look like a hang
 # Each installer's registry, and the variable that selects a mirror.
@@ -67,7 +67,7 @@ def get_metadata_hook() -> type:
 
     if sys.version_info[:2] < OLDEST_PYTHON:
         version = sys.version.split()[0]
-        fail(f"Orrery needs Python 3.11 to 3.14, not {version}: {python_remedy()}, or use 'uv run start.py'.")
+        fail(f"Orrery needs Python 3.14, not {version}: {python_remedy()}, or use 'uv run start.py'.")
     return UnchangedMetadata
 
 
@@ -150,7 +150,7 @@ def diagnosis(output: str, tool: str) -> str:
     """Returns the problem that an installer's output shows, with a remedy for this system."""
     registry, mirror = REGISTRIES[tool]
     if NO_PYTHON.search(output):
-        return f"uv could neither find nor download Python 3.11 to 3.14: {python_remedy()}"
+        return f"uv could neither find nor download Python 3.14: {python_remedy()}"
     if NO_SYMLINKS.search(output):
         return "this disk does not support symlinks: move Orrery's folder to your computer's own disk"
     if UNTRUSTED.search(output):
@@ -165,7 +165,7 @@ def diagnosis(output: str, tool: str) -> str:
 
 
 def python_remedy() -> str:
-    how = {"win32": "'winget install Python.Python.3.13'", "darwin": "'brew install python@3.13'"}
+    how = {"win32": "'winget install Python.Python.3.14'", "darwin": "'brew install python@3.14'"}
     return f"install it with {how.get(sys.platform, 'your package manager')}"
 
 

@@ -1,12 +1,12 @@
 # /// script
-# requires-python = ">=3.8,<3.15"
+# requires-python = ">=3.8"
 # ///
 """Installs Orrery with its locked dependencies into .venv, and starts the demo. Works on Linux, macOS and Windows.
 
     uv run start.py            start the demo shop; further options go to `orrery serve`
     uv run start.py --test     run the tests that work on every system; further options go to pytest
 
-This file also runs on Python 3.8 to 3.10, which are too old for Orrery. uv then finds or downloads a suitable one.
+This file runs on any Python from 3.8 on. uv finds or downloads the one in .python-version for Orrery itself.
 """
 
 from __future__ import annotations
@@ -20,6 +20,7 @@ import sysconfig
 
 from hatch_build import EXTRACTOR, ROOT, STAMP, bundle_sources, digest, fail, install, is_built, is_current, say
 
+VERSION = (ROOT / ".python-version").read_text().strip()
 VENV = ROOT / ".venv"
 PYTHON = VENV / ("Scripts/python.exe" if os.name == "nt" else "bin/python")
 OTHER_SYSTEMS_PROGRAMS = VENV / ("bin" if os.name == "nt" else "Scripts")
@@ -49,8 +50,8 @@ def main(arguments: list[str]) -> int:
 
 
 def has_environment() -> bool:
-    """Returns whether .venv has a working Python of a supported version."""
-    check = [str(PYTHON), "-c", "import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))"]
+    """Returns whether .venv has a working Python of the right version."""
+    check = [str(PYTHON), "-c", f"import sys; sys.exit(not sys.version.startswith('{VERSION}.'))"]
     try:
         return subprocess.call(check, stderr=subprocess.DEVNULL) == 0
     except OSError:
@@ -63,7 +64,7 @@ def create_environment(uv: str) -> None:
         fail(f"{VENV} was made on another system: give Windows and WSL a clone each, or delete that folder.")
     command = [uv, "venv", "--no-project", "--python", wanted_python(), str(VENV)]
     if (VENV / "pyvenv.cfg").exists():
-        say(f"replacing {VENV}, whose Python does not work here")
+        say(f"replacing {VENV}, which has no working Python {VERSION}")
         command.append("--clear")
     else:
         command.append("--allow-existing")  # an attempt that failed may have left some files
@@ -75,8 +76,8 @@ def wanted_python() -> str:
     """Returns the Python to ask uv for: the one that runs this script, if it is suitable."""
     # Some locked packages have no wheels for 32-bit or ARM Windows. The latter emulates x86-64.
     if sysconfig.get_platform() in ("win32", "win-arm64"):
-        return "cpython-3.13-windows-x86_64-none"
-    return sys.executable if (3, 11) <= sys.version_info < (3, 15) else ">=3.11,<3.15"
+        return f"cpython-{VERSION}-windows-x86_64-none"
+    return sys.executable if sys.version.startswith(f"{VERSION}.") else VERSION
 
 
 def install_orrery(pip_install: list[str]) -> None:

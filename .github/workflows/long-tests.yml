@@ -14,11 +14,10 @@ jobs:
         first: [1, 2, 3, 4, 5, 6]
     runs-on: ubuntu-latest
     container:
-      image: debian:12 # .ci/run installs Debian's browsers
+      image: python:3.14-bookworm # .ci/run installs Debian's browsers
       options: --init --shm-size=2g
     timeout-minutes: 300
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq ca-certificates git python3
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0

@@ -13,6 +13,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - name: Check that the tag is the version
         run: grep -F "__version__ = \"${GITHUB_REF_NAME#v}\"" backend/orrery/__init__.py
       - run: make test

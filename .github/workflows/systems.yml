@@ -17,5 +17,8 @@ jobs:
           persist-credentials: false
       - uses: astral-sh/setup-uv@v7
       - run: uv run start.py --test
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - run: make test
         if: runner.os != 'Windows'

@@ -10,7 +10,7 @@ from urllib.parse import parse_qs, urlsplit
 
 from live_server import PageApi
 from playwright.sync_api import Page, Request
-from waiting import LOOK_S, Description, T, until
+from waiting import LOOK_S, Description, until
 
 TICK_MS = 100
 FRAME_MS = 300  # a page at rest draws at least one frame in this time
@@ -94,7 +94,7 @@ class PageTime:
         """Moves the clock of the branch that the page shows, and returns how far that run has come."""
         return self._server.move_clock(parse_qs(urlsplit(self._page.url).query).get("branch", [""])[0], **request)
 
-    def wait(self, reached: Callable[[], T], what: Description, *, with_run: bool = True) -> T:
+    def wait[T](self, reached: Callable[[], T], what: Description, *, with_run: bool = True) -> T:
         """Lets time pass until `reached` gives a true result, and returns that. `with_run` applies to held clocks."""
         if self.is_held:
             return until(reached, what, lambda: self._tick(with_run=with_run))

@@ -29,9 +29,9 @@ def build():
 @pytest.mark.parametrize(("system", "remedy"), [("darwin", "brew"), ("win32", "winget"), ("linux", "package manager")])
 def test_an_old_python_gets_the_remedy_for_its_system(system, remedy, build):
     build["get_metadata_hook"]()
-    with pytest.raises(SystemExit, match=f"3.11 to 3.14.*{remedy}"), pytest.MonkeyPatch.context() as patch:
+    with pytest.raises(SystemExit, match=f"3.14, not .*{remedy}"), pytest.MonkeyPatch.context() as patch:
         patch.setattr(sys, "platform", system)
-        patch.setattr(sys, "version_info", (3, 9, 6))
+        patch.setattr(sys, "version_info", (3, 13, 6))
         build["get_metadata_hook"]()
 
 
@@ -57,7 +57,7 @@ def test_an_installers_failure_has_a_remedy_for_powershell(tool, output, remedy,
 
 
 def copy_installers(folder):
-    for name in ("start.py", "hatch_build.py", "Makefile", "pyproject.toml", "requirements/run.txt",
+    for name in ("start.py", "hatch_build.py", "Makefile", "pyproject.toml", "requirements/run.txt", ".python-version",
                  "frontend/package.json", "backend/orrery/machinery/extract.py"):
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, folder / name)
@@ -88,6 +88,26 @@ def test_make_explains_an_environment_whose_python_is_gone(tmp_path):
     command = ["make", "run", f"PYTHON={sys.executable}"]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert done.returncode != 0 and ".venv could not be created: delete that folder" in done.stderr
+
+
+@pytest.mark.integration
+def test_make_replaces_an_environment_of_an_older_python(tmp_path):
+    copy_installers(tmp_path)
+    (tmp_path / ".venv/bin").mkdir(parents=True)
+    for name in ("pyvenv.cfg", "run.stamp", "bin/python", "bin/python3.11"):
+        (tmp_path / ".venv" / name).touch()
+    subprocess.run(["make", ".venv/run.stamp", f"PYTHON={sys.executable}", "PIP=true"], cwd=tmp_path, check=True)
+    assert subprocess.check_output([tmp_path / ".venv/bin/python", "-V"], text=True).split()[1] in sys.version
+    assert (tmp_path / ".venv/run.stamp").exists() and not (tmp_path / ".venv/bin/python3.11").exists()
+
+
+@pytest.mark.parametrize("name", [
+    "Dockerfile", "README.md", "README.ko.md", "hatch_build.py", "pyproject.toml", "docs/start/install.md",
+    ".github/workflows/long-tests.yml",
+])
+def test_a_file_that_names_a_python_names_the_one_in_use(name):
+    named = re.findall(r"(?i)python[ :@.=>\"]+(3\.\d+)", (ROOT / name).read_text())
+    assert set(named) == {(ROOT / ".python-version").read_text().strip()}
 
 
 @pytest.mark.integration

@@ -40,7 +40,7 @@ NEITHER = {
                     "installs programs on the real machine"),
     **dict.fromkeys((
         "pipx install uv", "brew install uv", "winget install astral-sh.uv", "wsl --shutdown",
-        "brew install python@3.13", "winget install Python.Python.3.13",
+        "brew install python@3.14", "winget install Python.Python.3.14",
         "uv tool install FILE", "uv tool update-shell",
     ), "sets up the real machine"),
     "kill -9": "the sentence is about the process of the server",

@@ -33,7 +33,7 @@ def definition(root: str = "type: object", version: str = "", group: str = "exam
 
 def expect(causes: list[StatusCause], parts: list[str]) -> None:
     found = [str(cause) for cause in causes]
-    assert len(found) == len(parts) and all(map(str.__contains__, found, parts)), found
+    assert len(found) == len(parts) and all(map(str.__contains__, found, parts, strict=False)), found
 
 
 @pytest.mark.parametrize(("field", "errors"), [

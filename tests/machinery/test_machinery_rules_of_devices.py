@@ -22,7 +22,7 @@ TAKEN = "nodeAllocatableResources"
 
 def expect(causes: list[StatusCause], path: str, starts: list[str]) -> None:
     found = [str(cause).removeprefix(path).removeprefix(".") for cause in causes]
-    assert len(found) == len(starts) and all(map(str.startswith, found, starts)), found
+    assert len(found) == len(starts) and all(map(str.startswith, found, starts, strict=False)), found
 
 
 def claim(**request: Any) -> dict[str, Any]:

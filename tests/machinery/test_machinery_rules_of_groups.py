@@ -48,7 +48,7 @@ def sent(kind: Resource, content: str | Document, name: str = "web") -> Document
 
 def expect(found: list[Any], starts: list[str]) -> None:
     texts = [str(one) for one in found]
-    assert len(texts) == len(starts) and all(map(str.startswith, texts, starts)), texts
+    assert len(texts) == len(starts) and all(map(str.startswith, texts, starts, strict=False)), texts
 
 
 @pytest.mark.parametrize(("kind", "content", "errors"), [
@@ -173,7 +173,7 @@ def test_the_certificate_of_a_pod(lifetime_s: int, host: str, changes: Document,
     }
     asked = pod_request(x509.request(x509.CertificateSubject(""), KEY))
     causes = of_status(r.PODCERTIFICATEREQUESTS, asked, {key: value for key, value in status.items() if value})
-    assert len(causes) == len(problems) and all(map(str.__contains__, map(str, causes), problems)), causes
+    assert len(causes) == len(problems) and all(map(str.__contains__, map(str, causes), problems, strict=False)), causes
 
 
 def test_a_migration_has_common_conditions() -> None:

@@ -40,7 +40,7 @@ class Callee:
             raise answer
         return answer(body) if callable(answer) else answer
 
-    async def stream(self, kind: str, body: Mapping[str, Any]) -> "Callee":
+    async def stream(self, kind: str, body: Mapping[str, Any]) -> Callee:
         return self
 
     async def next(self) -> Any:

@@ -160,7 +160,7 @@ class PressureLab(PartsLab):
         self.uses.pop(uid, None)
         self.runtime.pods.pop(uid, None)
 
-    def begin(self, *pods: Any, **uses: int) -> "PressureLab":
+    def begin(self, *pods: Any, **uses: int) -> PressureLab:
         for one in (*map(pod, uses), *pods):
             self.track(one)
         self.uses |= uses

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from typing import TypeVar
 
 import orjson
 import pytest
@@ -38,8 +37,6 @@ from orrery.run.facts.interiors.pods import detail
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import manifests
 
-P = TypeVar("P")
-
 PROBED = {
     "livenessProbe": {"httpGet": {"path": "/", "port": 80}, "periodSeconds": 2},
     "volumeMounts": [{"name": "page", "mountPath": "/usr/share/nginx/html"}],
@@ -59,13 +56,13 @@ class RunDriver:
     def run(self, seconds: float) -> None:
         self.simulation.kernel.run_for(int(seconds * SECOND))
 
-    def parts(self, of: str, kind: type[P]) -> list[P]:
+    def parts[P](self, of: str, kind: type[P]) -> list[P]:
         """The items of one kind inside a component, in order."""
         self.simulation.store.settle()
         records = self.simulation.store.records.values()
         return [r.part for r in records if isinstance(r, InteriorRecord) and r.of == of and isinstance(r.part, kind)]
 
-    def everywhere(self, process: str, kind: type[P]) -> list[P]:
+    def everywhere[P](self, process: str, kind: type[P]) -> list[P]:
         return [part for host in self.simulation.kernel.hosts for part in self.parts(f"{host}/{process}", kind)]
 
 

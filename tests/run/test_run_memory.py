@@ -2,7 +2,6 @@
 
 import gc
 from collections.abc import Sequence
-from typing import TypeVar
 
 import pytest
 
@@ -17,7 +16,6 @@ from orrery.run.events import history
 from orrery.run.events.history import EventHistory
 from orrery.run.simulation import Simulation
 
-T = TypeVar("T")
 GET_A = ("cp-1", "/etcdserverpb.KV/Range", b"\n\x02/a")
 
 
@@ -26,7 +24,7 @@ def _objects() -> int:
     return len(gc.get_objects())
 
 
-def _instances(kind: type[T], others: Sequence[object] = ()) -> list[T]:
+def _instances[T](kind: type[T], others: Sequence[object] = ()) -> list[T]:
     """The living objects of a type but `others`, which earlier tests have left."""
     gc.collect()
     return [found for found in gc.get_objects() if type(found) is kind and not any(found is other for other in others)]

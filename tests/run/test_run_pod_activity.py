@@ -1,7 +1,7 @@
 """The records of what a Pod does: drops by NetworkPolicies, the work of add-ons, and the devices that it has."""
 
 import re
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 
@@ -18,8 +18,6 @@ from orrery.teaching.scenes import SCENES, manifests, run_headless
 
 pytestmark = pytest.mark.integration
 
-P = TypeVar("P")
-
 
 def _start(*objects: dict[str, Any]) -> Simulation:
     run = Simulation(7, default_config().replace(control_planes=control_plane_hosts(1)))
@@ -28,7 +26,7 @@ def _start(*objects: dict[str, Any]) -> Simulation:
     return run
 
 
-def _after(run: Simulation, seconds: int, kind: type[P]) -> dict[str, P]:
+def _after[P](run: Simulation, seconds: int, kind: type[P]) -> dict[str, P]:
     """The items of one kind, by the name of their Pod or the id of their process."""
     run.kernel.run_for(seconds * SECOND)
     run.store.settle()

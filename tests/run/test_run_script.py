@@ -96,7 +96,7 @@ def test_a_script_changes_the_workers_and_prints_the_output_of_its_lines(tmp_pat
     assert json.loads(result.stdout)["virtual_s"] == 17
 
 
-def run(*arguments: str, hash_seed: str = "0") -> "subprocess.CompletedProcess[str]":
+def run(*arguments: str, hash_seed: str = "0") -> subprocess.CompletedProcess[str]:
     return subprocess.run(
         [sys.executable, "-m", "orrery.cli", "run", *arguments],
         env={**os.environ, "PYTHONPATH": str(ROOT / "backend"), "PYTHONHASHSEED": hash_seed}, capture_output=True,

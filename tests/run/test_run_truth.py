@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import TypeVar
 
 import pytest
 from terminal_client import TerminalClient
@@ -18,8 +17,6 @@ from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import manifests
 
 pytestmark = pytest.mark.integration
-
-R = TypeVar("R")
 
 
 class RunDriver:
@@ -44,7 +41,7 @@ class RunDriver:
         self.simulation.actions.fault(name, **arguments)
         self.run(0.1)
 
-    def records(self, kind: type[R]) -> list[R]:
+    def records[R](self, kind: type[R]) -> list[R]:
         self.simulation.store.settle()
         return [record for record in self.simulation.store.records.values() if isinstance(record, kind)]
 

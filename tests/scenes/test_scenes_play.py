@@ -430,7 +430,7 @@ def test_what_a_presenter_breaks_is_repaired_before_the_scene_continues(fault: s
     apart(play)
 
 
-def _play_until(player: ScenePlayer, run: Simulation, wall: "WallClock", until: object) -> None:
+def _play_until(player: ScenePlayer, run: Simulation, wall: WallClock, until: object) -> None:
     for _ in range(20_000):
         if until():  # type: ignore[operator]
             return

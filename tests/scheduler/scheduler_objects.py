@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, TypeVar
+from typing import Any
 
 import kube
 
@@ -15,7 +15,6 @@ from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.nodeinfo import PodInfo, Snapshot
 
 Object = dict[str, Any]
-SomePlugin = TypeVar("SomePlugin", bound=Plugin)
 
 GIB = 1024**3
 MIB = 1024**2
@@ -112,7 +111,7 @@ def scores(plugin: ScorePlugin, pod: Object, snapshot: Snapshot) -> tuple[list[i
     return raw, scorer.normalize(raw)
 
 
-def as_of(release: Release, plugin: SomePlugin) -> SomePlugin:
+def as_of[SomePlugin: Plugin](release: Release, plugin: SomePlugin) -> SomePlugin:
     """The plugin as it was in that release of Kubernetes."""
     plugin.as_of(release)
     return plugin

@@ -10,7 +10,7 @@ import site_locks
 from orrery.cli.application import run as orrery
 from orrery.site.build import building, parts
 
-OLD_NODE = "#!/bin/sh\necho 'v20.1.0 undefined'\n"
+OLD_NODE = "#!/bin/sh\necho v24.1.0\n"
 
 
 @pytest.fixture
@@ -32,9 +32,10 @@ def programs(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize(("scripts", "told"), [
-    ({}, "needs Node 22.15 or later"),
-    ({"node": OLD_NODE, "npm": ""}, "Node v20.1.0 at .*/bin/node is too old"),
+    ({}, "needs Node 26 or later"),
+    ({"node": OLD_NODE, "npm": ""}, "Node v24.1.0 at .*/bin/node is too old"),
     ({"node": "#!/bin/sh\nexit 3\n", "npm": ""}, "/bin/node does not start"),
+    ({"node": "#!/bin/sh\n", "npm": ""}, "/bin/node does not start"),
     ({"node": "for another processor", "npm": ""}, "/bin/node does not start"),
 ])
 @pytest.mark.parametrize("command", ["site", "serve"])

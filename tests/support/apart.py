@@ -7,13 +7,11 @@ import sys
 import traceback
 import warnings
 from collections.abc import Callable, Generator, Hashable
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 
 from orrery.machinery.workloads import pod_specs
-
-T = TypeVar("T")
 
 MOST_KEPT = 4  # booted clusters, of about 60 MB each
 
@@ -26,7 +24,7 @@ class _NeedsFork(BaseException):
     pass
 
 
-def booted(make: Callable[..., T], *arguments: Hashable) -> T:
+def booted[T](make: Callable[..., T], *arguments: Hashable) -> T:
     """The result of `make(*arguments)` for this test alone, but made only once: the test's function begins again in a
     fork. So call it before anything that cannot be done twice. After a `monkeypatch`, it is made anew."""
     global _place

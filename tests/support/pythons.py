@@ -1,7 +1,7 @@
-"""Creates an environment for every other installed Python from 3.11 on.
+"""Creates an environment for every other installed Python from 3.14 on.
 
 `make pythons` runs this file. It installs the locked dependencies once for each version, for example in
-`build/pythons/3.12`. If that fails, `build/pythons/3.12.txt` has the reason.
+`build/pythons/3.15`. If that fails, `build/pythons/3.15.txt` has the reason.
 """
 
 from __future__ import annotations
@@ -16,11 +16,11 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 FOLDER = ROOT / "build" / "pythons"
 LOCK = ROOT / "requirements" / "run.txt"
-MINORS = range(11, 30)
+MINORS = range(14, 30)
 
 
 def installed() -> dict[str, str]:
-    """The interpreters on the PATH and those of pyenv, by version, such as "3.12"."""
+    """The interpreters on the PATH and those of pyenv, by version, such as "3.15"."""
     kept = Path(os.environ.get("PYENV_ROOT") or Path.home() / ".pyenv") / "versions"
     found = {}
     for version in (f"3.{minor}" for minor in MINORS if minor != sys.version_info.minor):
@@ -62,7 +62,7 @@ def _make(version: str, python: str) -> subprocess.Popen[str]:
     shutil.rmtree(folder, ignore_errors=True)
     install = (
         '"$0" -m venv "$1" && exec "$1/bin/python" -m pip install --quiet --disable-pip-version-check '
-        '--no-compile --only-binary :all: --no-deps --require-hashes -r "$2"'
+        '--no-compile --no-deps --require-hashes -r "$2"'
     )
     return subprocess.Popen(
         ["sh", "-c", install, python, str(folder), str(LOCK)], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,

@@ -16,7 +16,7 @@ import time
 from collections.abc import Callable, Mapping
 from concurrent.futures import Future
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import uvicorn
 from kubectls import KUBECTLS
@@ -34,8 +34,6 @@ from orrery.server.web.kubeconfig import kubeconfig
 from orrery.server.web.pki import credentials
 from orrery.terminal.command import Invocation
 from orrery.terminal.kubectl import kubectl
-
-T = TypeVar("T")
 
 SLICE_NS = 2_000_000
 KUBECTL = KUBECTLS[0] if KUBECTLS else None
@@ -119,7 +117,7 @@ class SideBySide:
         """Lets virtual time pass."""
         self._call(lambda: self.simulation.kernel.run_for(int(seconds * 1e9)))
 
-    def _call(self, work: Callable[[], T]) -> T:
+    def _call[T](self, work: Callable[[], T]) -> T:
         async def run() -> T:
             return work()
 

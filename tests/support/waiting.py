@@ -5,9 +5,7 @@ import os
 import time
 from collections.abc import Awaitable, Callable, Iterator
 from inspect import isawaitable
-from typing import Any, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 HANG_S = int(os.environ.get("ORRERY_HANG_S", 300))
 LOOK_S = 0.02
@@ -17,7 +15,7 @@ KUBECTL_TIMEOUT = f"--timeout={HANG_S}s"
 Description = str | Callable[[], str]
 
 
-def until(
+def until[T](
     reached: Callable[[], T], what: Description = "", between: Callable[[], object] | None = None,
     *, sleep: Callable[[float], object] = time.sleep,
 ) -> T:
@@ -32,7 +30,7 @@ def until(
     return found
 
 
-async def until_async(reached: Callable[[], T | Awaitable[T]], what: Description = "") -> T:
+async def until_async[T](reached: Callable[[], T | Awaitable[T]], what: Description = "") -> T:
     """Like `until`, for a coroutine. `reached` may be one too."""
     end_s = time.monotonic() + HANG_S
     while True:

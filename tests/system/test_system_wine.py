@@ -30,7 +30,7 @@ def install_wheel(venv):
     output_of(WINE / "run", WINE / "windows/python.exe", "-m", "venv", "--without-pip", f"Z:{venv}")
     output_of(sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", venv)
     output_of(
-        "uv", "pip", "install", "--python", sys.executable, "--python-platform", "windows", "--python-version", "3.12",
+        "uv", "pip", "install", "--python", sys.executable, "--python-platform", "windows",
         "--target", venv / "Lib/site-packages", "--constraint", "requirements/dev.txt",
         *venv.glob("*.whl"), "pytest", "hypothesis", "httpx",
     )

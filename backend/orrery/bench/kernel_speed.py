@@ -24,7 +24,7 @@ def measure(repetitions: int, done: Callable[[], object]) -> list[BenchRow]:
     ]
     rows = []
     for title, ours, theirs, events in workloads:
-        our_s, their_s = in_turns([lambda w=ours: seconds(w), lambda w=theirs: seconds(w)], repetitions, done)  # type: ignore[misc]
+        our_s, their_s = in_turns([lambda w=ours: seconds(w), lambda w=theirs: seconds(w)], repetitions, done)
         rows.append(BenchRow(f"1,000 processes, {title}", "events/s", events / our_s, events / their_s, TARGET))
     return rows
 
@@ -49,7 +49,7 @@ def our_sleepers() -> None:
 def simpy_sleepers(simpy: Any) -> None:
     environment = simpy.Environment()
 
-    def beat(every_ns: int) -> Generator[Any, Any, None]:
+    def beat(every_ns: int) -> Generator[Any, Any]:
         for _ in range(ROUNDS):
             yield environment.timeout(every_ns)
 
@@ -80,12 +80,12 @@ def our_pairs() -> None:
 def simpy_pairs(simpy: Any) -> None:
     environment = simpy.Environment()
 
-    def sender(mailbox: Any, every_ns: int) -> Generator[Any, Any, None]:
+    def sender(mailbox: Any, every_ns: int) -> Generator[Any, Any]:
         for number in range(ROUNDS):
             yield environment.timeout(every_ns)
             mailbox.put(number)
 
-    def receiver(mailbox: Any) -> Generator[Any, Any, None]:
+    def receiver(mailbox: Any) -> Generator[Any, Any]:
         for _ in range(ROUNDS):
             yield mailbox.get()
 

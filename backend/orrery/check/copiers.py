@@ -3,14 +3,12 @@
 import gc
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from orrery.check.settled_cluster import ClusterChange, SettledCluster
 from orrery.run.trials.failures import TrialFailure
 from orrery.run.trials.forks import in_fork, in_forks
 from orrery.run.trials.outcome import FailureOutcome
-
-T = TypeVar("T")
 
 
 class Copier(Protocol):
@@ -19,12 +17,12 @@ class Copier(Protocol):
     def outcomes(self, settled: SettledCluster, failures: Sequence[TrialFailure]) -> Iterator[FailureOutcome]:
         """Tries each failure on its own copy and yields the outcomes in any order. Raises CopyLost."""
 
-    def changed(self, settled: SettledCluster, change: ClusterChange, work: Callable[[SettledCluster], T]) -> T:
+    def changed[T](self, settled: SettledCluster, change: ClusterChange, work: Callable[[SettledCluster], T]) -> T:
         """Does `work` with a copy in which the change has settled."""
 
 
 class InCopy(Protocol):
-    def __call__(self, work: Callable[[], T], /) -> T:
+    def __call__[T](self, work: Callable[[], T], /) -> T:
         """Does `work` in a copy of this process. Raises CopyLost."""
 
 
@@ -38,7 +36,7 @@ class InTurnCopier:
         """Simulates the failures one after another, each in its own copy of the cluster."""
         return (self._in_copy(partial(settled.attempt, failure)) for failure in failures)
 
-    def changed(self, settled: SettledCluster, change: ClusterChange, work: Callable[[SettledCluster], T]) -> T:
+    def changed[T](self, settled: SettledCluster, change: ClusterChange, work: Callable[[SettledCluster], T]) -> T:
         """Applies a change to a copy of the cluster, and returns the result of `work` on that copy."""
         def after_change() -> T:
             settled.apply(change)
@@ -60,7 +58,7 @@ class LocalCopier(InTurnCopier):
         return (outcome for _, outcome in in_forks(works, self._jobs))
 
 
-def _uncollected(work: Callable[[], T]) -> T:
+def _uncollected[T](work: Callable[[], T]) -> T:
     """Does work in a fork without letting the garbage collector touch, and thereby copy, the parent's memory."""
     gc.freeze()
     return work()

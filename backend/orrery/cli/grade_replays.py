@@ -114,7 +114,7 @@ def _next_of(work: _FileWork) -> _Replay | None:
     return replay
 
 
-def _submit(pool: Executor, replay: _Replay, longest_s: float) -> "Future[_Timed]":
+def _submit(pool: Executor, replay: _Replay, longest_s: float) -> Future[_Timed]:
     try:
         return pool.submit(_grade, *replay, longest_s)
     except BrokenProcessPool as error:

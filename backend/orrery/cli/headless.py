@@ -70,7 +70,7 @@ def exported(browser: str, address: str) -> str:
 
 
 @contextmanager
-def open_tab(browser: str, timeout_s: float, scale: float = 1) -> Iterator["Tab"]:
+def open_tab(browser: str, timeout_s: float, scale: float = 1) -> Iterator[Tab]:
     """Starts a browser with one empty tab. `timeout_s` limits each wait for it. Raises ClickException."""
     with ExitStack() as stack:
         profile = stack.enter_context(_scratch_folder())
@@ -132,7 +132,7 @@ class BrowserGone(Exception):
 class Tab:
     """A minimal client for Chrome's DevTools protocol, whose messages are JSON followed by a zero byte."""
 
-    def __init__(self, requests: IO[bytes], output: "PipeReader", timeout_s: float, scale: float) -> None:
+    def __init__(self, requests: IO[bytes], output: PipeReader, timeout_s: float, scale: float) -> None:
         self._requests, self._output, self._unread, self._timeout_s = requests, output, bytearray(), timeout_s
         self._session: dict[str, str] = {}
         self._replies: list[Any] = []
@@ -199,7 +199,7 @@ class Tab:
 
 
 @contextmanager
-def started(command: Sequence[str], **streams: Any) -> Iterator[tuple["subprocess.Popen[bytes]", Path]]:
+def started(command: Sequence[str], **streams: Any) -> Iterator[tuple[subprocess.Popen[bytes], Path]]:
     """Yields a process and the file that holds its stderr. Afterwards, stops the process and its descendants."""
     with (
         _scratch_folder() as folder, (folder / "errors").open("wb") as errors,

@@ -1,8 +1,9 @@
 """Options that several commands share, and reading the files that they name."""
+from __future__ import annotations
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -14,14 +15,12 @@ if TYPE_CHECKING:
     from orrery.teaching.lessons.format import Lesson
     from orrery.teaching.lessons.reading import LessonFile
 
-F = TypeVar("F")
-
 DEFAULT_SEED = 1
 PAGE_PORT = 8000
 MOST_PLACEMENTS = 20
 
 
-def seed_option(function: F) -> F:
+def seed_option[F](function: F) -> F:
     option: Any = click.option(
         "--seed", type=Seed(), default=DEFAULT_SEED, show_default=True,
         help="The random seed. The same seed always produces the same run.",
@@ -29,7 +28,7 @@ def seed_option(function: F) -> F:
     return option(function)  # type: ignore[no-any-return]
 
 
-def config_option(function: F) -> F:
+def config_option[F](function: F) -> F:
     option: Any = click.option(
         "--config", type=click.Path(path_type=Path), metavar="FILE",
         help="The cluster to simulate, as a kubeadm ClusterConfiguration or an Orrery Cluster. Default: three control "
@@ -38,7 +37,7 @@ def config_option(function: F) -> F:
     return option(function)  # type: ignore[no-any-return]
 
 
-def plugin_option(function: F) -> F:
+def plugin_option[F](function: F) -> F:
     option: Any = click.option(
         "--scheduler-plugin", "plugins", type=click.Path(path_type=Path), metavar="FILE", multiple=True,
         help="A Python file with your own scheduler plugins. They are added to the first profile, unless the "
@@ -47,7 +46,7 @@ def plugin_option(function: F) -> F:
     return option(function)  # type: ignore[no-any-return]
 
 
-def lessons_option(function: F) -> F:
+def lessons_option[F](function: F) -> F:
     option: Any = click.option(
         "--lesson", "lessons", type=click.Path(path_type=Path), metavar="FILE", multiple=True,
         help="Add your own lesson to the list on the page. May be repeated.",
@@ -55,7 +54,7 @@ def lessons_option(function: F) -> F:
     return option(function)  # type: ignore[no-any-return]
 
 
-def data_option(function: F) -> F:
+def data_option[F](function: F) -> F:
     option: Any = click.option(
         "--data", type=click.Path(path_type=Path, file_okay=False), metavar="DIR",
         help="The folder where runs are stored.  [default: orrery in $XDG_DATA_HOME or ~/.local/share]",
@@ -63,7 +62,7 @@ def data_option(function: F) -> F:
     return option(function)  # type: ignore[no-any-return]
 
 
-def server_option(function: F) -> F:
+def server_option[F](function: F) -> F:
     """Where the running server is: the arguments `host` and `port`."""
     host: Any = click.option("--host", default="127.0.0.1", show_default=True, help="The host that serves the page.")
     port: Any = click.option(
@@ -72,13 +71,13 @@ def server_option(function: F) -> F:
     return host(port(function))  # type: ignore[no-any-return]
 
 
-def ray_option(text: str) -> Callable[[F], F]:
+def ray_option[F](text: str) -> Callable[[F], F]:
     help_text = f'{text} Requires Ray; see "Teach a large or remote class" in the manual.'
     option: Any = click.option("--ray", metavar="HOST:PORT", help=help_text)
     return option  # type: ignore[no-any-return]
 
 
-def read_plugins(paths: tuple[Path, ...]) -> "tuple[PluginFile, ...]":
+def read_plugins(paths: tuple[Path, ...]) -> tuple[PluginFile, ...]:
     """Reads the plugin files. Raises ClickException."""
     from orrery.machinery.encoding.text import NotText, read_text
     from orrery.scheduler.custom.loading import PluginError, keep
@@ -96,7 +95,7 @@ def read_plugins(paths: tuple[Path, ...]) -> "tuple[PluginFile, ...]":
     return tuple(files)
 
 
-def read_lesson(path: Path) -> "LessonFile":
+def read_lesson(path: Path) -> LessonFile:
     """A lesson's file, or the name of a built-in one. Raises ClickException, and LessonError for its mistakes."""
     from orrery.teaching.exercises.library import exercise_names
     from orrery.teaching.lessons.library import BUILT_IN, COURSE, built_in
@@ -110,7 +109,7 @@ def read_lesson(path: Path) -> "LessonFile":
         raise click.ClickException(f"the lesson {path} cannot be read: {error.strerror}.") from None
 
 
-def checked_lesson(path: Path, option: str = "--lesson ") -> "Lesson":
+def checked_lesson(path: Path, option: str = "--lesson ") -> Lesson:
     """Raises ClickException."""
     from orrery.teaching.lessons.reading import LessonError
 
@@ -120,7 +119,7 @@ def checked_lesson(path: Path, option: str = "--lesson ") -> "Lesson":
         raise click.ClickException(f"{option}{path}: {error}.") from None
 
 
-def read_config(path: Path | None, plugins: tuple[Path, ...] = ()) -> "ClusterConfig":
+def read_config(path: Path | None, plugins: tuple[Path, ...] = ()) -> ClusterConfig:
     """The cluster in a file, or the default one, with the given scheduler plugins. Raises ClickException."""
     from orrery import cluster
 
@@ -133,7 +132,7 @@ def read_config(path: Path | None, plugins: tuple[Path, ...] = ()) -> "ClusterCo
         raise click.ClickException(f"--scheduler-plugin: {error}") from None
 
 
-def _read_cluster(path: Path | None) -> "ClusterConfig":
+def _read_cluster(path: Path | None) -> ClusterConfig:
     from orrery import cluster
 
     if path is None:

@@ -18,7 +18,7 @@ class Progress:
         self._last_s = time.monotonic()
         self._showing = False
 
-    def __enter__(self) -> "Progress":
+    def __enter__(self) -> Progress:
         return self
 
     def __exit__(self, *_: object) -> None:

@@ -1,4 +1,5 @@
 """What `orrery serve` prints when the server is ready."""
+from __future__ import annotations
 
 import logging
 from typing import TYPE_CHECKING
@@ -12,14 +13,14 @@ if TYPE_CHECKING:
     from orrery.server.web.server import ServerOptions
 
 
-def own_page(host: str, port: int, public_url: "PublicUrl | None") -> str:
+def own_page(host: str, port: int, public_url: PublicUrl | None) -> str:
     """Returns the address for this machine's browser."""
     from orrery.server.web.access.hosts import HostNames
 
     return str(public_url or f"http://{HostNames(host).for_clients('localhost')}:{port}")
 
 
-def tell_addresses(options: "ServerOptions", etcd_members: int) -> None:
+def tell_addresses(options: ServerOptions, etcd_members: int) -> None:
     """Prints where the server can be reached, and by whom."""
     from orrery.server.web.access.hosts import HostNames
     from orrery.server.web.access.invitation import invitation
@@ -55,7 +56,7 @@ def tell_addresses(options: "ServerOptions", etcd_members: int) -> None:
         click.echo(f"For etcdctl: 'etcdctl --endpoints {where} get / --prefix --keys-only'.", err=True)
 
 
-def tell_presenter(options: "ServerOptions", secret: str) -> str:
+def tell_presenter(options: ServerOptions, secret: str) -> str:
     """Prints the private address that makes a presenter. Returns it."""
     from orrery.server.web.access.hosts import HostNames
     from orrery.server.web.access.invitation import invitation

@@ -1,4 +1,5 @@
 """Types of option values: seeds, durations, ports."""
+from __future__ import annotations
 
 import re
 from typing import TYPE_CHECKING, Any
@@ -95,7 +96,7 @@ class PageUrl(ParamType):
 
     name = "URL"
 
-    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> "PublicUrl":
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> PublicUrl:
         from orrery.server.web.access.public_url import PublicUrl
 
         try:

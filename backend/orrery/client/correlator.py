@@ -11,7 +11,6 @@ from __future__ import annotations
 
 from collections import OrderedDict
 from dataclasses import dataclass, field
-from typing import TypeVar
 
 from orrery.kernel import MINUTE
 from orrery.machinery.objects import Document, dig
@@ -25,8 +24,6 @@ COMBINED = "(combined from similar events): "
 
 _Key = tuple[str, ...]
 _INVOLVED = ("kind", "namespace", "name", "uid", "apiVersion")
-K = TypeVar("K")
-V = TypeVar("V")
 
 
 @dataclass(slots=True)
@@ -101,7 +98,7 @@ def _subject(event: Document) -> _Key:
     return (source["component"], source.get("host", ""), *[involved.get(name, "") for name in _INVOLVED])
 
 
-def _remember(known: OrderedDict[K, V], key: K, value: V) -> None:
+def _remember[K, V](known: OrderedDict[K, V], key: K, value: V) -> None:
     known[key] = value
     known.move_to_end(key)
     if len(known) > MAX_KNOWN:

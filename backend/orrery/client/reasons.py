@@ -6,7 +6,7 @@ sentences. Fields that end in `_ns` are instants of the run; those that end in `
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import ClassVar, Literal, NamedTuple, TypeVar, dataclass_transform
+from typing import ClassVar, Literal, NamedTuple, dataclass_transform
 
 from orrery.machinery.objects import Object, name_of, namespace_of, uid_of
 from orrery.machinery.resources import Resource
@@ -16,8 +16,6 @@ Outlook = Literal["settled", "waits", "blocked"]
 
 LATEST_NS = 1 << 62  # a trace holds no larger integers
 LONGEST_MESSAGE = 300
-
-R = TypeVar("R", bound="Reason")
 
 
 class ObjectRef(NamedTuple):
@@ -29,12 +27,12 @@ class ObjectRef(NamedTuple):
     uid: str = ""
 
     @classmethod
-    def of(cls, resource: Resource, obj: Object) -> "ObjectRef":
+    def of(cls, resource: Resource, obj: Object) -> ObjectRef:
         return cls(resource.kind, namespace_of(obj), name_of(obj), uid_of(obj))
 
 
 @dataclass_transform(frozen_default=True)
-def reason(kind: str) -> Callable[[type[R]], type[R]]:
+def reason[R: Reason](kind: str) -> Callable[[type[R]], type[R]]:
     """Makes a subclass of `Reason` with annotated fields an immutable value. `kind` is its name in traces."""
 
     def make(cls: type[R]) -> type[R]:

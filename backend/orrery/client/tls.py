@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from typing import TypeVar
 
 from orrery.client.events import TlsHandshake
 from orrery.kernel import SECOND, Channel, Host, Process, RpcError, RpcFailure
@@ -22,8 +21,6 @@ from orrery.machinery.wire import ApiRequest
 
 MAX_SEEN = 256  # handshakes that are not traced again
 UNTRUSTED = "TLS handshake failed"  # the code of a call whose client does not accept the server's certificate
-_Key = TypeVar("_Key")
-_Value = TypeVar("_Value")
 
 
 class TlsError(RpcError):
@@ -196,7 +193,7 @@ class TlsEndpoint:
         return self._process.emit(event, follow=False)
 
 
-def _remember(known: dict[_Key, _Value], key: _Key, value: _Value) -> None:
+def _remember[K, V](known: dict[K, V], key: K, value: V) -> None:
     if len(known) >= MAX_SEEN:
         known.clear()
     known[key] = value

@@ -7,12 +7,9 @@ carries the cause of the change that added it. Source: client-go, util/workqueue
 from __future__ import annotations
 
 from collections import deque
-from typing import Generic, TypeVar
 
 from orrery.kernel import MILLISECOND, SECOND, Cause, Process
 from orrery.machinery.serving.metrics import Histogram
-
-K = TypeVar("K")
 
 BACKOFF_FIRST_NS = 5 * MILLISECOND
 MAX_BACKOFF_NS = 1_000 * SECOND
@@ -21,7 +18,7 @@ RETRIES_AT_ONCE = 100
 _DURATIONS_S = tuple(10.0**exponent for exponent in range(-8, 2))
 
 
-class WorkQueue(Generic[K]):
+class WorkQueue[K]:
     """Keys in the order in which they were added. ``backoff_ns``: the first and the longest delay of a retry."""
 
     def __init__(self, process: Process, backoff_ns: tuple[int, int] = (BACKOFF_FIRST_NS, MAX_BACKOFF_NS)) -> None:

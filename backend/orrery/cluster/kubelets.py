@@ -169,7 +169,8 @@ def configured(node: KubeletConfig, settings: Mapping[str, Any]) -> KubeletConfi
         return {key.partition(".")[2]: value for key, value in settings.items() if key.startswith(f"{name}.")}
 
     whole = {key: value for key, value in settings.items() if "." not in key}
-    return replace(node, **whole | {
+    return replace(node, **{
+        **whole,
         "dns": replace(node.dns, **parts("dns")), "access_times": node.access_times._replace(**parts("access_times")),
         "taints": (*node.taints, *whole.get("taints", ())), "managers": node.managers._replace(**parts("managers")),
     })

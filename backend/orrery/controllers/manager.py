@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
-from typing import TypeVar
 
 from orrery.client import ApiClient, ComponentServer, CoordinatedElector, LeaderElector
 from orrery.controllers.config import ControllerManagerConfig
@@ -13,8 +12,6 @@ from orrery.controllers.controller import Controller, Informers
 from orrery.controllers.metrics import manager_metrics
 from orrery.controllers.registry import CONTROLLERS
 from orrery.kernel import NO_CAUSE, Process
-
-C = TypeVar("C", bound=Controller)
 
 
 class ControllerManager:
@@ -46,7 +43,7 @@ class ControllerManager:
             metrics={"/metrics": self.metrics.text}, configz=lambda: {GROUP: written_configuration(self.config, kinds)},
         )
 
-    def running(self, kind: type[C]) -> C | None:
+    def running[C: Controller](self, kind: type[C]) -> C | None:
         """Returns the controller of a class, if this instance leads."""
         return next((each for each in self._controllers if isinstance(each, kind)), None)
 

@@ -75,7 +75,7 @@ def has_version(versions: str, tag: str) -> bool:
     for line in _lines(versions):
         covers = all(number in each for number, each in zip(numbers[:2], line.ranges, strict=False))
         if covers and (not line.padded or len(parts) == 1 or len(parts[1]) == 2):
-            fits = len(numbers) <= len(line.ranges) and all(map(_contains, line.ranges, numbers))
+            fits = len(numbers) <= len(line.ranges) and all(map(_contains, line.ranges, numbers, strict=False))
             return prefix in line.prefixes and fits
     return False
 

@@ -1,4 +1,5 @@
 """A connection and its two ends: frames arrive in order and are sent again when lost, until one side gives up."""
+from __future__ import annotations
 
 from bisect import insort
 from collections.abc import Callable
@@ -41,7 +42,7 @@ class Connection:
     __slots__ = ("client", "server")
 
     def __init__(
-        self, network: "Network", client: "Process", server: "Process", certificate: Certificate | None = None
+        self, network: Network, client: Process, server: Process, certificate: Certificate | None = None
     ) -> None:
         number = network.next_connection()
         self.client = End(network, number, client)
@@ -49,7 +50,7 @@ class Connection:
         self.server = End(network, number, server)
         self.client.peer, self.server.peer = self.server, self.client
 
-    def accept(self, acceptor: "Callable[[End], object]") -> None:
+    def accept(self, acceptor: Callable[[End], object]) -> None:
         process = self.server.process
         if process.frozen is not None:
             process.frozen.append((acceptor, self.server))
@@ -67,7 +68,7 @@ class End:
     __slots__ = ("_backlog", "_boots", "_busy_until_ns", "_link", "_network", "_rto_ns", "_stalled_since_ns",
                  "awaits", "certificate", "number", "on_close", "on_frame", "onward", "open", "peer", "process")
 
-    def __init__(self, network: "Network", number: int, process: "Process") -> None:
+    def __init__(self, network: Network, number: int, process: Process) -> None:
         self._network = network
         self.number = number
         self.process = process
@@ -114,7 +115,7 @@ class End:
         else:
             self._stall(message, link.reason_of_loss(process.host.name))
 
-    def forward(self, message: "Message") -> None:
+    def forward(self, message: Message) -> None:
         """Forward a message from another connection, as a proxy does."""
         self.transmit(
             message.protocol, message.kind, message.body, part=message.part, call=message.call, quiet=message.quiet
@@ -137,7 +138,7 @@ class End:
         self._discard(localized("process ended", "프로세스가 종료됨"))
 
     @property
-    def link(self) -> "Link":
+    def link(self) -> Link:
         """The link to the peer's host."""
         link = self._link
         if link is None:
@@ -152,7 +153,7 @@ class End:
 
     # -- arrival
 
-    def _arrive(self, message: "Message") -> None:
+    def _arrive(self, message: Message) -> None:
         network = self._network
         peer = self.peer
         host = self.process.host
@@ -178,7 +179,7 @@ class End:
             except Exception as error:
                 peer.process.crash_by_bug(error)
 
-    def _receive(self, message: "Message") -> None:
+    def _receive(self, message: Message) -> None:
         process = self.process
         if process.frozen is not None:
             process.frozen.append((self._receive, message))
@@ -202,7 +203,7 @@ class End:
         reset = network.make(peer.process.id, self.process.id, "tcp", "RST", None, True, "reset")
         network.post(peer.process.host, self.process.host, reset, self._on_reset)
 
-    def _on_reset(self, reset: "Message", host: Any) -> None:
+    def _on_reset(self, reset: Message, host: Any) -> None:
         self._network.trace_received(reset)
         self._ended(localized("connection reset by peer", "상대가 연결을 끊음"), "connection reset by peer")
 
@@ -239,7 +240,7 @@ class End:
         self._busy_until_ns = at_ns
         return at_ns
 
-    def _stall(self, message: "Message", reason: str) -> None:
+    def _stall(self, message: Message, reason: str) -> None:
         kernel = self._network.kernel
         insort(self._backlog, message, key=_number)
         self._delayed(message, reason)
@@ -248,7 +249,7 @@ class End:
             self._rto_ns = RTO_FIRST_NS
             kernel.push(self._rto_ns, self._retry, None)
 
-    def _delayed(self, message: "Message", reason: str, arrives_ns: int = 0) -> None:
+    def _delayed(self, message: Message, reason: str, arrives_ns: int = 0) -> None:
         kernel = self._network.kernel
         if kernel.trace.enabled:
             kernel.fault_causes.message_lost(message)
@@ -281,7 +282,7 @@ class End:
             kernel.push(self._rto_ns, self._retry, None)
 
 
-def _number(message: "Message") -> int:
+def _number(message: Message) -> int:
     return message.message
 
 

@@ -1,4 +1,5 @@
 """Datagrams from one process to one port: each arrives once or never, and they keep their order."""
+from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
@@ -21,7 +22,7 @@ class DatagramSender:
 
     __slots__ = ("_link", "_network", "_port", "_process", "_target")
 
-    def __init__(self, network: "Network", process: "Process", to: "Address") -> None:
+    def __init__(self, network: Network, process: Process, to: Address) -> None:
         self._network = network
         self._process = process
         self._target = network.resolve(to.host)

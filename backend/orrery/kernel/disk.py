@@ -9,6 +9,7 @@ as its record exists; copies made in between stay wrong.
 
 Disks are kept in memory, so complete files that are read seldom can be compressed (`Disk.pack`).
 """
+from __future__ import annotations
 
 import zlib
 from collections.abc import Callable, Sequence
@@ -96,7 +97,7 @@ class _File:
 class Disk:
     """The disk of one host."""
 
-    def __init__(self, host: "Host", profile: DiskProfile) -> None:
+    def __init__(self, host: Host, profile: DiskProfile) -> None:
         self._host = host
         self.profile = profile
         self.slow_ns = 0  # added to each sync: a fault
@@ -132,7 +133,7 @@ class Disk:
         """The present name of a file; "" if it was deleted."""
         return next((path for path, file in self._files.items() if file is handle), "")
 
-    def nameless(self) -> "Disk":
+    def nameless(self) -> Disk:
         """Takes the writes of a process whose files were deleted."""
         return Disk(self._host, self.profile)
 
@@ -246,7 +247,7 @@ class Disk:
             if not (file.packed and file.synced):
                 file.durable, file.synced = None, len(file.records)
 
-    def map(self, path: str, process: "Process", flipped: Callable[[int], object]) -> None:
+    def map(self, path: str, process: Process, flipped: Callable[[int], object]) -> None:
         """Notify a process when a bit flips in a file that it has mapped, with the offset. Ends when the host loses
         power."""
         self._mapped[path] = process, flipped
@@ -287,7 +288,7 @@ class Disk:
         self._damages = []
         return restored
 
-    def readers(self, paths: Sequence[str]) -> Sequence["Process"]:
+    def readers(self, paths: Sequence[str]) -> Sequence[Process]:
         """The processes that have mapped one of these files, and so have the wrong data in memory."""
         return [process for path, (process, _) in self._mapped.items() if path in paths and process.alive]
 

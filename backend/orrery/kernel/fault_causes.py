@@ -6,6 +6,7 @@ process is fine but waits for another one, the search continues there.
 
 The result only appears as a cause in the trace: no component sees it, and nothing that happens depends on it.
 """
+from __future__ import annotations
 
 from collections import deque
 from collections.abc import Iterator
@@ -28,7 +29,7 @@ RECENT_NS = 30 * SECOND  # after a restart, for how long missed messages are att
 class FaultCauses:
     """The present faults, each with the trace event that caused it."""
 
-    def __init__(self, kernel: "Kernel") -> None:
+    def __init__(self, kernel: Kernel) -> None:
         self._kernel = kernel
         self._events: dict[str, int] = {}
 
@@ -45,7 +46,7 @@ class FaultCauses:
         """The event behind the first of these that is faulty; 0: none is."""
         return next((self._events[thing] for thing in things if thing in self._events), 0)
 
-    def between(self, a: "Host", b: "Host") -> int:
+    def between(self, a: Host, b: Host) -> int:
         """Why nothing arrives from one host at another."""
         return self.of(b.name, _pair(a, b))
 
@@ -76,7 +77,7 @@ class FaultCauses:
         else:
             self.attribute_to(self._search(deque([(process.host, other)])))
 
-    def _search(self, places: "deque[Place]", *known: Process) -> int:
+    def _search(self, places: deque[Place], *known: Process) -> int:
         """Search the processes that do not answer, then those that they wait for, nearest first."""
         seen = dict.fromkeys(known)
         while places:
@@ -95,7 +96,7 @@ class FaultCauses:
                 places.extend(self._needs(process))
         return next((event for process in seen if (event := self._past(process) or self._cut_off(process.host))), 0)
 
-    def _needs(self, process: Process) -> "Iterator[Place]":
+    def _needs(self, process: Process) -> Iterator[Place]:
         """What a process waits for: the processes that it has called, and the other members of its group."""
         asks = [end for end in process.ends.values() if end.awaits is not None]
         waits = [end for end in asks if end.awaits is not None and end.awaits()]
@@ -111,7 +112,7 @@ class FaultCauses:
         recent = process.incarnation > 1 and process.started_ns > self._kernel.now_ns - RECENT_NS
         return process.shut_out or (process.started if recent else 0)
 
-    def _cut_off(self, host: "Host") -> int:
+    def _cut_off(self, host: Host) -> int:
         """A faulty link of a host, for a process that could not even connect."""
         return next((event for thing, event in self._events.items() if host.name in thing.split("|")), 0)
 
@@ -120,5 +121,5 @@ Place = tuple["Host", End | Process]
 """A process or connection that should answer, and the host that waits for it."""
 
 
-def _pair(a: "Host", b: "Host") -> str:
+def _pair(a: Host, b: Host) -> str:
     return f"{min(a.name, b.name)}|{max(a.name, b.name)}"

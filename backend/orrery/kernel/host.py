@@ -1,4 +1,5 @@
 """A machine: an address, a clock, a disk, and the processes on it."""
+from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
@@ -23,7 +24,7 @@ class Host:
     """A simulated machine. `role` is only for display. `programs` can be run on it by name, besides its supervised
     processes."""
 
-    def __init__(self, kernel: "Kernel", name: str, *, ip: str, role: str, disk: DiskProfile | None) -> None:
+    def __init__(self, kernel: Kernel, name: str, *, ip: str, role: str, disk: DiskProfile | None) -> None:
         self.kernel = kernel
         self.name = name
         self.ip = ip

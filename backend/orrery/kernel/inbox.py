@@ -7,6 +7,7 @@ Another release may run other callbacks. Then the inputs of a recorded run are t
 and `exact` says that the result may differ. It may also generate other names, so a payload is recorded with what its
 names refer to, under the key `REFERS_TO`. Handlers and the trace never see that key.
 """
+from __future__ import annotations
 
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -43,7 +44,7 @@ class Input:
 class Inbox:
     """Takes inputs at the present time, records them, and passes each to the handler of its kind."""
 
-    def __init__(self, kernel: "Kernel") -> None:
+    def __init__(self, kernel: Kernel) -> None:
         self._kernel = kernel
         self._count = 0
         self._traced_count = 0
@@ -97,7 +98,7 @@ class Inbox:
     def replay_with(
         self, advance: Callable[[int, int | None], Iterator[int]], inputs: Iterable[Input], until_ns: int,
         until_steps: int | None = None,
-    ) -> Generator[int, None, None]:
+    ) -> Generator[int]:
         """Replay in slices: `advance(time_ns, steps)` runs the kernel to a position and yields the time reached."""
         for item in inputs:
             yield from advance(item.time_ns, item.steps)

@@ -2,6 +2,7 @@
 
 What is due at the same time runs in the order in which it was scheduled. Nothing else affects the order.
 """
+from __future__ import annotations
 
 import sys
 from bisect import insort
@@ -44,8 +45,8 @@ class Timer:
     __slots__ = ("_args", "_callback", "_cause", "_incarnation", "_kernel", "_process", "active", "time_ns")
 
     def __init__(
-        self, kernel: "Kernel", time_ns: int, callback: Callable[..., object], args: tuple[Any, ...],
-        process: "Process | None",
+        self, kernel: Kernel, time_ns: int, callback: Callable[..., object], args: tuple[Any, ...],
+        process: Process | None,
     ) -> None:
         self._kernel = kernel
         self._callback = callback
@@ -142,20 +143,20 @@ class Kernel:
         self.ready.append((due, argument))
 
     def call_at(
-        self, time_ns: int, callback: Callable[..., object], *args: Any, process: "Process | None" = None
+        self, time_ns: int, callback: Callable[..., object], *args: Any, process: Process | None = None
     ) -> Timer:
         """Run callback(*args) at a time, under the present cause."""
         timer = Timer(self, time_ns, callback, args, process)
         self.push(time_ns - self.now_ns, timer.fire, None)
         return timer
 
-    def spawn(self, coro: Coro[Any], *, name: str, process: "Process | None" = None) -> Task:
+    def spawn(self, coro: Coro[Any], *, name: str, process: Process | None = None) -> Task:
         """Start a coroutine under the present cause. An uncaught error ends its process or, without a process, the
         simulation."""
         return self.start_task(coro, name, process, fail)
 
     def start_task(
-        self, coro: Coro[Any], name: str, process: "Process | None", on_error: Callable[[Task, BaseException], None]
+        self, coro: Coro[Any], name: str, process: Process | None, on_error: Callable[[Task, BaseException], None]
     ) -> Task:
         task = Task(self, coro, name, process, on_error)
         if process is not None:
@@ -316,7 +317,7 @@ class Kernel:
         """Makes what that stream draws next independent of how much it has drawn."""
         self.stream(name).bits = RandomStream(self.seed, f"{name}/again").bits
 
-    def add_host(self, name: str, *, ip: str, role: str = "", disk: "DiskProfile | None" = None) -> "Host":
+    def add_host(self, name: str, *, ip: str, role: str = "", disk: DiskProfile | None = None) -> Host:
         from orrery.kernel.host import Host
 
         if name in self.hosts:
@@ -325,14 +326,14 @@ class Kernel:
         self.hosts[name] = host
         return host
 
-    def process(self, component: str) -> "Process":
+    def process(self, component: str) -> Process:
         """The process with an id such as "cp-1/etcd"."""
         found = self.find_process(component)
         if found is None:
             raise KeyError(f"no process {component!r}")
         return found
 
-    def find_process(self, component: str) -> "Process | None":
+    def find_process(self, component: str) -> Process | None:
         host, _, name = component.partition("/")
         return self.hosts[host].processes.get(name) if host in self.hosts else None
 

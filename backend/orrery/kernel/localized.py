@@ -21,7 +21,7 @@ class LocalizedText(str):
     parts: dict[str, Part]
 
     @classmethod
-    def of(cls, english: str, korean: str) -> "LocalizedText":
+    def of(cls, english: str, korean: str) -> LocalizedText:
         """A text that was derived from a sentence in each language."""
         text = cls(english)
         text.form, text.korean, text.parts = english, korean, {}
@@ -31,7 +31,7 @@ class LocalizedText(str):
         """The English alone, as traces have it."""
         return str(self)
 
-    def filled(self, parts: Mapping[str, Part]) -> "LocalizedText":
+    def filled(self, parts: Mapping[str, Part]) -> LocalizedText:
         """The same sentence with other parts."""
         return localized(self.form, self.korean, **parts)
 

@@ -6,6 +6,7 @@ timeout that doubles and delays those behind it, an ended process closes or rese
 sends nothing. Sizes and bandwidth are not simulated here; image pulls, which transfer much data, calculate their
 duration.
 """
+from __future__ import annotations
 
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
@@ -62,7 +63,7 @@ class PortListener:
     """The process at a port, with its handler for datagrams or connections. `addresses`: those that it has bound, for
     listings; none: all."""
 
-    process: "Process"
+    process: Process
     handler: Callable[[Message], object] | None
     acceptor: Callable[[End], object] | None
     addresses: tuple[str, ...] = ()
@@ -71,7 +72,7 @@ class PortListener:
 class Network:
     """All hosts, links and messages."""
 
-    def __init__(self, kernel: "Kernel") -> None:
+    def __init__(self, kernel: Kernel) -> None:
         self.kernel = kernel
         self._names: dict[str, Host] = {}
         self._links: dict[tuple[str, str], Link] = {}
@@ -85,7 +86,7 @@ class Network:
 
     # -- names
 
-    def register(self, host: "Host") -> None:
+    def register(self, host: Host) -> None:
         for name in (host.name, host.ip):
             if name in self._names:
                 raise ValueError(f"{name} is taken by host {self._names[name].name}")
@@ -103,7 +104,7 @@ class Network:
                 found[host.name].append(name)
         return found
 
-    def resolve(self, name: str) -> "Host":
+    def resolve(self, name: str) -> Host:
         host = self._names.get(name)
         if host is None:
             raise Unreachable(f"lookup {name}: no such host")
@@ -197,7 +198,7 @@ class Network:
     # -- messages
 
     def listen(
-        self, process: "Process", port: int, *, handler: Callable[[Message], object] | None = None,
+        self, process: Process, port: int, *, handler: Callable[[Message], object] | None = None,
         acceptor: Callable[[End], object] | None = None,
     ) -> None:
         listeners = process.host.listeners
@@ -251,7 +252,7 @@ class Network:
             return True
         return not link.is_cut(sender) and not (link.drop and self._random.chance(link.drop))
 
-    def send(self, process: "Process", to: Address, protocol: str, kind: str, body: object, quiet: bool) -> None:
+    def send(self, process: Process, to: Address, protocol: str, kind: str, body: object, quiet: bool) -> None:
         """Send a single datagram. For many, keep a `Process.datagrams`."""
         process.datagrams(to).send(protocol, kind, body, quiet=quiet)
 
@@ -284,7 +285,7 @@ class Network:
             self.kernel.cause = message.cause
 
     def post(
-        self, host: "Host", target: "Host", message: Message, deliver: Callable[[Message, "Host"], object]
+        self, host: Host, target: Host, message: Message, deliver: Callable[[Message, Host], object]
     ) -> None:
         """Send a message between two hosts: it is delivered once, or dropped."""
         link = self.link(host.name, target.name)
@@ -313,12 +314,12 @@ class Network:
     def _vanish(self, argument: tuple[Message, str]) -> None:
         self.trace_dropped(argument[0], "link", argument[1])
 
-    def _arrive(self, argument: tuple[Message, Link, str, "Host", Callable[[Message, "Host"], object]]) -> None:
+    def _arrive(self, argument: tuple[Message, Link, str, Host, Callable[[Message, Host], object]]) -> None:
         message, link, sender, target, deliver = argument
         if self.reaches(message, link, sender, target):
             deliver(message, target)
 
-    def reaches(self, message: Message, link: Link, sender: str, target: "Host") -> bool:
+    def reaches(self, message: Message, link: Link, sender: str, target: Host) -> bool:
         """Whether a message arrives at a host; if not, its loss is traced."""
         if link.cut and link.is_cut(sender):
             self.trace_dropped(message, "link", LINK_CUT)
@@ -331,7 +332,7 @@ class Network:
     # -- connections
 
     async def connect(
-        self, process: "Process", to: Address, timeout_ns: int, certificate: Certificate | None = None
+        self, process: Process, to: Address, timeout_ns: int, certificate: Certificate | None = None
     ) -> End:
         """Open a connection: a SYN is answered by a SYN-ACK or a reset, and is repeated after 1, 3, 7 … seconds."""
         target = self.resolve(to.host)
@@ -359,7 +360,7 @@ class Network:
         self._connections += 1
         return self._connections
 
-    def forget(self, process: "Process", *, silent: bool) -> None:
+    def forget(self, process: Process, *, silent: bool) -> None:
         """A process ended: close its ports and, unless its host is down, notify its peers."""
         listeners = process.host.listeners
         for port in [p for p, listener in listeners.items() if listener.process is process]:
@@ -375,7 +376,7 @@ class _Attempt:
     __slots__ = ("_certificate", "_network", "_process", "_target", "_to", "end", "over", "refused_by", "settled")
 
     def __init__(
-        self, network: Network, process: "Process", to: Address, target: "Host", certificate: Certificate | None
+        self, network: Network, process: Process, to: Address, target: Host, certificate: Certificate | None
     ) -> None:
         self._network = network
         self._certificate = certificate
@@ -396,7 +397,7 @@ class _Attempt:
         self._network.post(self._process.host, self._target, syn, self._at_target)
         self._network.kernel.push(retry_ns, self.send_syn, 2 * retry_ns)
 
-    def _at_target(self, syn: Message, target: "Host") -> None:
+    def _at_target(self, syn: Message, target: Host) -> None:
         network = self._network
         network.trace_received(syn)
         listener = target.listeners.get(self._to.port)
@@ -410,12 +411,12 @@ class _Attempt:
         answer = network.make(listener.process.id, self._process.id, "tcp", "SYN-ACK", None, True, "syn-ack")
         network.post(target, self._process.host, answer, self._established)
 
-    def _refused(self, reset: Message, host: "Host") -> None:
+    def _refused(self, reset: Message, host: Host) -> None:
         self._network.trace_received(reset)
         self.refused_by = self._network.kernel.cause.parent
         self.settled.set()
 
-    def _established(self, answer: Message, host: "Host") -> None:
+    def _established(self, answer: Message, host: Host) -> None:
         network = self._network
         network.trace_received(answer)
         if self.over or self.settled.is_set() or not self._process.alive:

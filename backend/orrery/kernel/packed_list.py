@@ -4,9 +4,7 @@ import pickle
 import zlib
 from collections import OrderedDict
 from collections.abc import Iterator, Sequence
-from typing import Any, TypeVar, overload
-
-T = TypeVar("T")
+from typing import Any, overload
 
 CHUNK = 256  # items that are compressed together
 READ_KEPT = 16  # chunks of all lists together that stay unpacked after they were read
@@ -15,7 +13,7 @@ READ_KEPT = 16  # chunks of all lists together that stay unpacked after they wer
 _read: OrderedDict[int, tuple[bytes, list[Any]]] = OrderedDict()
 
 
-class PackedList(Sequence[T]):
+class PackedList[T](Sequence[T]):
     """Items are added at the end and dropped at the beginning. At least the last `unpacked` are kept as they are; an
     older one is a copy each time it is read, so nobody may change an item. `chunk`: how many are compressed together;
     a program with many lists needs less memory with a smaller one."""
@@ -109,7 +107,7 @@ class PackedList(Sequence[T]):
         return items
 
 
-def pack(items: bytes | list[T]) -> bytes | list[T]:
+def pack[T](items: bytes | list[T]) -> bytes | list[T]:
     """Compresses items. Those of a plugin's own class may be impossible to pickle: then they stay as they are."""
     try:
         return zlib.compress(pickle.dumps(items, pickle.HIGHEST_PROTOCOL), 1)
@@ -117,7 +115,7 @@ def pack(items: bytes | list[T]) -> bytes | list[T]:
         return items
 
 
-def unpack(items: bytes | list[T]) -> list[T]:
+def unpack[T](items: bytes | list[T]) -> list[T]:
     """The items that `pack` was given, or copies of them."""
     if isinstance(items, list):
         return items

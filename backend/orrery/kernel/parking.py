@@ -4,6 +4,7 @@ that parks also writes no audit log, and of Events only warnings.
 This is off in a usual run. It is valid only with one control plane, where hosts fail by losing power, and nothing
 hangs or is cut off.
 """
+from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
@@ -21,7 +22,7 @@ class Parking:
     """`keeps_leases`: nothing can refuse the renewal of a Lease, so a process that runs counts as renewing it.
     `has_traffic` False: no Pod ever opens a connection."""
 
-    def __init__(self, kernel: "Kernel") -> None:
+    def __init__(self, kernel: Kernel) -> None:
         self.is_on = False
         self.keeps_leases = False
         self.has_traffic = True
@@ -40,7 +41,7 @@ class Parking:
         if not self.has_traffic:
             await Event(self._kernel).wait()
 
-    async def hold_lease(self, process: "Process") -> None:
+    async def hold_lease(self, process: Process) -> None:
         """Returns at once, unless the process may keep its Lease without renewing it."""
         if not self.keeps_leases or not process.supervised:  # a program in a Pod may have rivals
             return

@@ -3,6 +3,7 @@
 It runs coroutines and timers, which end with it, and reaches other processes only over the network. A bug (an uncaught
 exception) ends the process visibly, and its supervisor restarts it after a back-off.
 """
+from __future__ import annotations
 
 import traceback
 import types
@@ -51,7 +52,7 @@ class Process:
     `on_end`."""
 
     def __init__(
-        self, host: "Host", name: str, main: Callable[["Process"], Awaitable[object]], *, supervised: bool = True
+        self, host: Host, name: str, main: Callable[[Process], Awaitable[object]], *, supervised: bool = True
     ) -> None:
         self.host = host
         self.kernel = host.kernel
@@ -87,7 +88,7 @@ class Process:
     # -- what a component uses
 
     @property
-    def random(self) -> "RandomStream":
+    def random(self) -> RandomStream:
         """Its own random stream."""
         return self.kernel.stream(self.id)
 
@@ -102,7 +103,7 @@ class Process:
         return self.kernel.trace.enabled
 
     @property
-    def disk(self) -> "Disk":
+    def disk(self) -> Disk:
         return self.host.disk
 
     @property
@@ -127,17 +128,17 @@ class Process:
         """Run a coroutine that ends with the process."""
         return self.kernel.start_task(coro, name, self, fail)
 
-    def call_at(self, time_ns: int, callback: Callable[..., object], *args: Any) -> "Timer":
+    def call_at(self, time_ns: int, callback: Callable[..., object], *args: Any) -> Timer:
         """Run a plain callback at a time, unless the process has ended by then."""
         return self.kernel.call_at(time_ns, callback, *args, process=self)
 
-    def call_later(self, delay_ns: int, callback: Callable[..., object], *args: Any) -> "Timer":
+    def call_later(self, delay_ns: int, callback: Callable[..., object], *args: Any) -> Timer:
         return self.call_at(self.kernel.now_ns + delay_ns, callback, *args)
 
     def event(self) -> Event:
         return Event(self.kernel)
 
-    def queue(self) -> "Queue[Any]":
+    def queue(self) -> Queue[Any]:
         return Queue(self.kernel)
 
     def timeout(self, duration_ns: int) -> timeout:
@@ -167,33 +168,33 @@ class Process:
 
     # -- the network
 
-    def listen(self, port: int, handler: "Callable[[Message], object]") -> None:
+    def listen(self, port: int, handler: Callable[[Message], object]) -> None:
         """Receive datagrams at a port; the handler is a plain function, called at delivery."""
         self.kernel.network.listen(self, port, handler=handler)
 
-    def accept(self, port: int, handler: "Callable[[End], object]") -> None:
+    def accept(self, port: int, handler: Callable[[End], object]) -> None:
         """Accept connections at a port; the handler receives this side of each."""
         self.kernel.network.listen(self, port, acceptor=handler)
 
     def send(
-        self, to: "Address", protocol: str, kind: str, body: object, *, quiet: bool = False
+        self, to: Address, protocol: str, kind: str, body: object, *, quiet: bool = False
     ) -> None:
         """Send a datagram: it arrives once or never."""
         self.datagrams(to).send(protocol, kind, body, quiet=quiet)
 
-    def datagrams(self, to: "Address") -> DatagramSender:
+    def datagrams(self, to: Address) -> DatagramSender:
         """For many datagrams to the same address."""
         return DatagramSender(self.kernel.network, self, to)
 
     async def connect(
-        self, to: "Address", *, timeout_ns: int = 10 * SECOND, certificate: "Certificate | None" = None
-    ) -> "End":
+        self, to: Address, *, timeout_ns: int = 10 * SECOND, certificate: Certificate | None = None
+    ) -> End:
         """Opens a connection. Raises ConnectionRefused or Unreachable."""
         return await self.kernel.network.connect(self, to, timeout_ns, certificate)
 
     def serve(
-        self, port: int, handler: "Callable[[Call], Awaitable[object]]", *, protocol: str,
-        admit: "Callable[[End], str] | None" = None, addresses: tuple[str, ...] = (),
+        self, port: int, handler: Callable[[Call], Awaitable[object]], *, protocol: str,
+        admit: Callable[[End], str] | None = None, addresses: tuple[str, ...] = (),
     ) -> None:
         """Answers remote calls at a port; see `orrery.kernel.rpc`. `addresses` are only for listings."""
         from orrery.kernel.rpc import serve
@@ -202,9 +203,9 @@ class Process:
         self.host.listeners[port] = replace(self.host.listeners[port], addresses=addresses)
 
     def dial(
-        self, to: "Address", *, protocol: str, keepalive_ns: int = 30 * SECOND,
-        keepalive_timeout_ns: int = 15 * SECOND, certificate: "Certificate | None" = None,
-    ) -> "Channel":
+        self, to: Address, *, protocol: str, keepalive_ns: int = 30 * SECOND,
+        keepalive_timeout_ns: int = 15 * SECOND, certificate: Certificate | None = None,
+    ) -> Channel:
         """A channel for remote calls; it connects when first used, and again after the connection was lost."""
         from orrery.kernel.rpc import Channel
 
@@ -313,7 +314,7 @@ class Process:
             self._sweep_at = 2 * len(self._tasks) + _TASKS_BEFORE_SWEEP
 
     @types.coroutine
-    def _run(self) -> Generator[Any, None, None]:
+    def _run(self) -> Generator[Any]:
         """A generator, because it may never start: Python would warn about a coroutine that was never awaited."""
         main: Any = self._main(self)
         yield from main

@@ -7,9 +7,6 @@ Mersenne Twister are used, which are the same on every machine and Python versio
 import hashlib
 import random
 from collections.abc import Sequence
-from typing import TypeVar
-
-T = TypeVar("T")
 
 # The letters of generated names: no vowels, and no letters that look alike (apimachinery's util/rand).
 NAME_ALPHABET = "bcdfghjklmnpqrstvwxz2456789"
@@ -54,7 +51,7 @@ class RandomStream:
             return True
         return self.unit() < probability
 
-    def choice(self, options: Sequence[T]) -> T:
+    def choice[T](self, options: Sequence[T]) -> T:
         return options[self.below(len(options))]
 
     def hex(self, digits: int) -> str:

@@ -3,6 +3,7 @@
 Behaves like HTTP/2 and gRPC: a call that its caller gives up is cancelled at the server; a silent connection is pinged,
 and without an answer every call on it fails with ConnectionReset.
 """
+from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 from contextlib import nullcontext
@@ -58,7 +59,7 @@ class Call:
     __slots__ = ("_end", "_inbox", "_protocol", "_server", "closed", "kind", "body", "number", "peer", "quiet",
                  "streaming", "task")
 
-    def __init__(self, server: "_ServerConnection", message: Message) -> None:
+    def __init__(self, server: _ServerConnection, message: Message) -> None:
         self._server = server
         self._end = server.end
         self._protocol = server.protocol
@@ -81,7 +82,7 @@ class Call:
         return (await self._items().get()).body
 
     @property
-    def certificate(self) -> "Certificate | None":
+    def certificate(self) -> Certificate | None:
         """The caller's certificate."""
         return self._end.peer.certificate
 
@@ -120,7 +121,7 @@ class _ServerConnection:
 
     __slots__ = ("_calls", "_handler", "end", "protocol")
 
-    def __init__(self, end: "End", handler: Handler, protocol: str) -> None:
+    def __init__(self, end: End, handler: Handler, protocol: str) -> None:
         self.end = end
         self.protocol = protocol
         self._handler = handler
@@ -170,7 +171,7 @@ class _ServerConnection:
 
 
 def serve(
-    process: "Process", port: int, handler: Handler, protocol: str, admit: "Callable[[End], str] | None" = None
+    process: Process, port: int, handler: Handler, protocol: str, admit: Callable[[End], str] | None = None
 ) -> None:
     """Answer calls at a port. The handler's result is the response; RpcFailure sends an error; any other exception is a
     bug and ends the process.
@@ -179,7 +180,7 @@ def serve(
     caller receives the reason, and the connection is closed.
     """
 
-    def accept(end: "End") -> None:
+    def accept(end: End) -> None:
         refusal = admit(end) if admit is not None else ""
         if refusal:
             end.transmit(protocol, "Alert", refusal, part="alert", quiet=True)
@@ -201,7 +202,7 @@ class _Pending:
 
     __slots__ = ("_kernel", "cause", "error", "items", "message", "settled")
 
-    def __init__(self, kernel: "Kernel", items: Queue[Message | None] | None) -> None:
+    def __init__(self, kernel: Kernel, items: Queue[Message | None] | None) -> None:
         self._kernel = kernel
         self.settled = Event(kernel)
         self.items = items  # of a stream
@@ -222,7 +223,7 @@ class Stream:
 
     __slots__ = ("_channel", "_number", "_pending", "open")
 
-    def __init__(self, channel: "Channel", number: int, pending: _Pending) -> None:
+    def __init__(self, channel: Channel, number: int, pending: _Pending) -> None:
         self._channel = channel
         self._number = number
         self._pending = pending
@@ -256,8 +257,8 @@ class Channel:
     """Calls to one address over one connection, which is opened when needed."""
 
     def __init__(
-        self, process: "Process", to: Address, protocol: str, keepalive_ns: int, keepalive_timeout_ns: int,
-        certificate: "Certificate | None" = None,
+        self, process: Process, to: Address, protocol: str, keepalive_ns: int, keepalive_timeout_ns: int,
+        certificate: Certificate | None = None,
     ) -> None:
         self._process = process
         self._certificate = certificate
@@ -403,7 +404,7 @@ class Channel:
         for pending in waiting.values():
             pending.fail(error)
 
-    def _check(self, end: "End") -> None:
+    def _check(self, end: End) -> None:
         """Ping a silent connection, and close it if the ping is not answered."""
         if self._end is not end:
             return
@@ -422,7 +423,7 @@ class Channel:
         end.transmit("tcp", "PING", None, part="ping", quiet=True)
         self._process.call_later(self._keepalive_timeout_ns, self._check_ping, end)
 
-    def _check_ping(self, end: "End") -> None:
+    def _check_ping(self, end: End) -> None:
         if self._end is end and not self._pinged:
             self._process.call_later(self._keepalive_ns, self._check, end)
         else:

@@ -4,13 +4,14 @@ A coroutine only waits with what is defined here. After waking, every wait check
 interruption (a timeout, cancellation or kill) never loses what it waited for. Tasks run in the order in which they
 wake.
 """
+from __future__ import annotations
 
 import types
 from collections import deque
 from collections.abc import Callable, Coroutine, Generator
 from functools import partial
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from orrery.kernel.trace import Cause
 
@@ -18,8 +19,7 @@ if TYPE_CHECKING:
     from orrery.kernel.kernel import Kernel
     from orrery.kernel.process import Process
 
-T = TypeVar("T")
-Coro = Coroutine[Any, Any, T]
+type Coro[T] = Coroutine[Any, Any, T]
 
 
 class Cancelled(BaseException):
@@ -50,11 +50,11 @@ class Task:
 
     def __init__(
         self,
-        kernel: "Kernel",
+        kernel: Kernel,
         coro: Coro[Any],
         name: str,
-        process: "Process | None",
-        on_error: Callable[["Task", BaseException], None],
+        process: Process | None,
+        on_error: Callable[[Task, BaseException], None],
     ) -> None:
         self.kernel = kernel
         self.coro = coro
@@ -81,7 +81,7 @@ class Task:
         else:
             wait.append((self, token))
 
-    def drop_result(self) -> "Task":
+    def drop_result(self) -> Task:
         """Lets a new task end without an exception, which carries its result but is slow: `send` then returns None."""
         self.send = partial(next, self.coro.__await__())
         return self
@@ -129,7 +129,7 @@ class Task:
             self._finished.set()
 
     @property
-    def finished(self) -> "Event":
+    def finished(self) -> Event:
         """Set when the task has ended."""
         if self._finished is None:
             self._finished = Event(self.kernel)
@@ -176,7 +176,7 @@ CalendarEntry = tuple[int, Due, Any]  # time, and what is due
 
 
 @types.coroutine
-def sleep(duration_ns: int) -> Generator[int, None, None]:
+def sleep(duration_ns: int) -> Generator[int]:
     """Wait for a duration of virtual time; 0 lets everything else that is due run first."""
     yield duration_ns
 
@@ -185,7 +185,7 @@ def sleep(duration_ns: int) -> Generator[int, None, None]:
 # would cost two more steps for each wait.
 
 
-def _without_current(kernel: "Kernel", waiters: list[Waiter]) -> list[Waiter]:
+def _without_current(kernel: Kernel, waiters: list[Waiter]) -> list[Waiter]:
     task = kernel.current
     return [waiter for waiter in waiters if task is None or waiter[0] is not task]
 
@@ -195,7 +195,7 @@ class Event:
 
     __slots__ = ("_is_set", "_kernel", "_waiters")
 
-    def __init__(self, kernel: "Kernel") -> None:
+    def __init__(self, kernel: Kernel) -> None:
         self._kernel = kernel
         self._is_set = False
         self._waiters: list[Waiter] = []
@@ -214,7 +214,7 @@ class Event:
         return self._is_set
 
     @types.coroutine
-    def wait(self) -> Generator[Any, None, None]:
+    def wait(self) -> Generator[Any]:
         try:
             while not self._is_set:
                 yield self._waiters
@@ -223,12 +223,12 @@ class Event:
             raise
 
 
-class Queue(Generic[T]):
+class Queue[T]:
     """An unbounded FIFO queue; every item keeps the cause under which it was put."""
 
     __slots__ = ("_items", "_kernel", "_waiters")
 
-    def __init__(self, kernel: "Kernel") -> None:
+    def __init__(self, kernel: Kernel) -> None:
         self._kernel = kernel
         self._items: deque[tuple[T, Cause]] = deque()
         self._waiters: list[Waiter] = []
@@ -274,7 +274,7 @@ class timeout:
 
     __slots__ = ("_kernel", "_task", "due_ns", "duration_ns", "expired", "over")
 
-    def __init__(self, kernel: "Kernel", duration_ns: int) -> None:
+    def __init__(self, kernel: Kernel, duration_ns: int) -> None:
         self._kernel = kernel
         self._task: Task | None = None
         self.duration_ns = duration_ns
@@ -282,7 +282,7 @@ class timeout:
         self.expired = False
         self.over = False
 
-    def __enter__(self) -> "timeout":
+    def __enter__(self) -> timeout:
         kernel, duration_ns = self._kernel, self.duration_ns
         if kernel.current is None:
             raise RuntimeError("timeout is for tasks")
@@ -318,11 +318,11 @@ class Timeouts:
 
     __slots__ = ("_kernel", "queues")
 
-    def __init__(self, kernel: "Kernel") -> None:
+    def __init__(self, kernel: Kernel) -> None:
         self._kernel = kernel
         self.queues: dict[int, deque[timeout]] = {}
 
-    def add(self, duration_ns: int) -> "deque[timeout]":
+    def add(self, duration_ns: int) -> deque[timeout]:
         """Begins a queue; its first timeout has just begun."""
         queue = self.queues[duration_ns] = deque()
         self._kernel.push(duration_ns, self._due, duration_ns)
@@ -348,7 +348,7 @@ class TaskGroup:
 
     __slots__ = ("_children", "_error", "_kernel", "_parent")
 
-    def __init__(self, kernel: "Kernel") -> None:
+    def __init__(self, kernel: Kernel) -> None:
         self._kernel = kernel
         self._children: list[Task] = []
         self._error: BaseException | None = None
@@ -358,7 +358,7 @@ class TaskGroup:
         self._children.append(task)
         return task
 
-    async def __aenter__(self) -> "TaskGroup":
+    async def __aenter__(self) -> TaskGroup:
         task = self._kernel.current
         if task is None:
             raise RuntimeError("a task group is for tasks")

@@ -7,13 +7,14 @@ only if their digests are.
 Programs read trace files, so the format is fixed: names of events and their fields never change, whatever the classes
 are called. Sentences for people (`localized`) are in the trace but not in the digest, so they may be reworded.
 """
+from __future__ import annotations
 
 import dataclasses
 import hashlib
 from collections.abc import Callable, Collection
 from enum import Enum
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, TypeVar, dataclass_transform, overload
+from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, dataclass_transform, overload
 
 import orjson
 
@@ -33,15 +34,13 @@ class Cause(NamedTuple):
 
 NO_CAUSE = Cause(0, 0)
 
-E = TypeVar("E")
-
 
 @overload
-def event(name: str) -> Callable[[type[E]], type[E]]: ...
+def event[E](name: str) -> Callable[[type[E]], type[E]]: ...
 @overload
-def event(name: type[E]) -> type[E]: ...
+def event[E](name: type[E]) -> type[E]: ...
 @dataclass_transform(kw_only_default=True)
-def event(name: str | type[E]) -> Callable[[type[E]], type[E]] | type[E]:
+def event[E](name: str | type[E]) -> Callable[[type[E]], type[E]] | type[E]:
     """Make a class with annotated fields an event type: a slotted dataclass with keyword arguments. `name` is its name
     in traces and must never change. Plugins and scripts may also write `@event` alone, for the name of the class."""
     if not isinstance(name, str):
@@ -213,7 +212,7 @@ class Trace:
     digest.
     """
 
-    def __init__(self, kernel: "Kernel") -> None:
+    def __init__(self, kernel: Kernel) -> None:
         self._kernel = kernel
         self._line_sinks: list[Callable[[bytes], object]] = []
         self._hash = hashlib.sha256()

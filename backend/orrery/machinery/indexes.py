@@ -6,16 +6,14 @@ An index function gives the values under which an object is found. An index is b
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Mapping, Sequence
-from typing import Generic, TypeVar
 
 from orrery.machinery.objects import Document, labels_of, namespace_of, node_name_of, uid_of
 from orrery.machinery.selectors import LabelSelector
 
-K = TypeVar("K", bound=Hashable)
 IndexFunction = Callable[[Document], list[str]]
 
 
-class Indexes(Generic[K]):
+class Indexes[K: Hashable]:
     """The indexes of ``objects``. Their owner calls ``note`` for each change."""
 
     def __init__(self, objects: Mapping[K, Document]) -> None:

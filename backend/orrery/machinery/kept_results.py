@@ -2,15 +2,13 @@
 
 from collections.abc import Callable
 from functools import lru_cache, wraps
-from typing import Any, TypeVar, cast
-
-F = TypeVar("F", bound=Callable[..., object])
+from typing import Any, cast
 
 RESULTS_KEPT = 4096  # of one function
 LONGEST = 1000  # characters of all arguments together
 
 
-def kept_for_short_texts(function: F) -> F:
+def kept_for_short_texts[F: Callable[..., object]](function: F) -> F:
     """Keeps the latest results of a pure function whose arguments are all texts. Nobody may change a result."""
     kept = lru_cache(RESULTS_KEPT)(function)
 

@@ -47,7 +47,7 @@ def utc_time(unix_s: float) -> datetime:
 
 
 def float_sum(values: Iterable[Any], /, start: Any = 0) -> Any:
-    """Adds from left to right, as Go does. From Python 3.12 on, `sum` corrects the rounding errors of floats."""
+    """Adds from left to right, as Go does. Python's `sum` corrects the rounding errors of floats."""
     for value in values:
         start = start + value
     return start

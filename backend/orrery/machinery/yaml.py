@@ -202,7 +202,7 @@ class _Resolving:
         return tag
 
 
-class _Loader(_Resolving, yaml.SafeLoader):
+class _Loader(_Resolving, yaml.SafeLoader):  # type: ignore[misc]
     """The slow parser. ``\\'`` in double quotes is an apostrophe, as for kubectl."""
 
     ESCAPE_REPLACEMENTS = {**yaml.SafeLoader.ESCAPE_REPLACEMENTS, "'": "'"}  # type: ignore[misc]

@@ -60,7 +60,7 @@ class Border(Model):
     type: Literal["border"] = "border"
     id: str
     title: Text
-    items: "tuple[Box | Border, ...]"
+    items: tuple[Box | Border, ...]
     state: Text = ""
     note: Text = ""                 # below the items
     tone: Tone = "plain"

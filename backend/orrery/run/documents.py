@@ -82,7 +82,7 @@ class RunDocument(Model):
             ))
         return config
 
-    def until(self, t_ns: int | None) -> "RunDocument":
+    def until(self, t_ns: int | None) -> RunDocument:
         """The run up to an earlier instant; None: all of it."""
         if t_ns is None or t_ns >= self.until_ns:
             return self

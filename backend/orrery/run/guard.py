@@ -11,9 +11,7 @@ LONGEST_PAUSE. Pauses are counted in calls of `rebuild_due`: 8 to 40 a second wh
 import logging
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 MAX_ERRORS = 5  # of one part between two rebuilds
 LONGEST_PAUSE = 2_048
@@ -43,13 +41,13 @@ class ErrorGuard:
         self._parts: dict[str, FailedPart] = {}
         self.rebuild: Callable[[str], object] = lambda part: None
 
-    def call(self, part: str, work: Callable[..., T], *arguments: Any, otherwise: T) -> T:
+    def call[T](self, part: str, work: Callable[..., T], *arguments: Any, otherwise: T) -> T:
         """The result of `work`; `otherwise` if it fails, or has failed too often."""
         if part in self._parts and self.is_off(part):
             return otherwise
         return self.call_always(part, work, *arguments, otherwise=otherwise)
 
-    def call_always(self, part: str, work: Callable[..., T], *arguments: Any, otherwise: T) -> T:
+    def call_always[T](self, part: str, work: Callable[..., T], *arguments: Any, otherwise: T) -> T:
         """Like `call`, but even if the part has failed too often: for work that cannot be skipped, such as a frame."""
         try:
             return work(*arguments)

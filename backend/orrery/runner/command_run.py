@@ -42,7 +42,7 @@ class CommandRun:
         self._kernel: Kernel
         self._verbs: dict[str, Callable[..., object]] = {}
         self._take_output: Callable[[], str] = str
-        self._repeating: Generator[int, None, None] | None = None
+        self._repeating: Generator[int] | None = None
 
     def operations(self) -> dict[str, Operation]:
         return {

@@ -1,11 +1,9 @@
 """Declares what a route's handler reads or returns as plain bytes, which its signature cannot show."""
 
 from collections.abc import Callable
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from orrery.runner.refusals import JSON
-
-F = TypeVar("F", bound=Callable[..., Any])
 
 
 class Content(NamedTuple):
@@ -15,11 +13,11 @@ class Content(NamedTuple):
     media_type: str = JSON
 
 
-def reads(model: Any = None, media_type: str = JSON) -> Callable[[F], F]:
+def reads[F: Callable[..., Any]](model: Any = None, media_type: str = JSON) -> Callable[[F], F]:
     return _declaring("reads", Content(model, media_type))
 
 
-def returns(model: Any = None, media_type: str = JSON) -> Callable[[F], F]:
+def returns[F: Callable[..., Any]](model: Any = None, media_type: str = JSON) -> Callable[[F], F]:
     return _declaring("returns", Content(model, media_type))
 
 
@@ -28,7 +26,7 @@ def declared(handler: Callable[..., Any], name: str) -> Content | None:
     return getattr(handler, name, None)
 
 
-def _declaring(name: str, content: Content) -> Callable[[F], F]:
+def _declaring[F: Callable[..., Any]](name: str, content: Content) -> Callable[[F], F]:
     def declare(handler: F) -> F:
         setattr(handler, name, content)
         return handler

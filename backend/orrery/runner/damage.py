@@ -6,15 +6,12 @@ from contextlib import suppress
 from functools import reduce
 from itertools import count
 from pathlib import Path
-from typing import TypeVar
 
 from orrery.kernel import localized
 from orrery.kernel.units import MILLISECOND
 from orrery.runner.checksums import checked, with_checksum
 from orrery.runner.private_files import make_folder, replace_file
 from orrery.system.files import remove_file
-
-T = TypeVar("T")
 
 DAMAGED = "damaged"
 
@@ -49,7 +46,7 @@ def write_twice(path: Path, text: bytes) -> None:
         remove_file(copy_of(path))  # it would be out of date
 
 
-def read_intact(path: Path, parse: Callable[[bytes], T]) -> T | None:
+def read_intact[T](path: Path, parse: Callable[[bytes], T]) -> T | None:
     """None if the file is damaged. Raises OSError."""
     try:
         return parse(checked(path.read_bytes().rstrip()))
@@ -57,7 +54,7 @@ def read_intact(path: Path, parse: Callable[[bytes], T]) -> T | None:
         return None
 
 
-def read_copy(path: Path, parse: Callable[[bytes], T]) -> T | None:
+def read_copy[T](path: Path, parse: Callable[[bytes], T]) -> T | None:
     """None if there is no intact copy."""
     with suppress(OSError):
         return read_intact(copy_of(path), parse)

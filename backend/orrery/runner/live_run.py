@@ -249,7 +249,7 @@ class LiveRun(Simulation):
 
     def replay(
         self, inputs: Iterable[Input], until_ns: int, until_steps: int | None = None, *, sending: bool = True
-    ) -> Generator[int, None, None]:
+    ) -> Generator[int]:
         """Repeats an earlier run of the same seed and configuration up to an instant, and pauses there. Yields the
         virtual time reached, so that the caller can do other work in between. `sending`: with batches at the pace for
         viewers, which is slower; not needed if the earlier run's recording is known."""

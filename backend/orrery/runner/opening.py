@@ -45,7 +45,7 @@ class RunOpening:
         self.run.id, self.run.pace.mode, self.run.pace.factor = folder.id, mode, self._position.factor
         self.run.configure(self._settings._replace(ends_s=0.0))  # an exam that is over would refuse its own inputs
 
-    def replay(self, tell: Callable[[str, Any], object], flush: Callable[[], object]) -> Generator[None, None, None]:
+    def replay(self, tell: Callable[[str, Any], object], flush: Callable[[], object]) -> Generator[None]:
         """Replays the folder's inputs, and yields after each report of progress. An error ends this process."""
         begun_ns, from_steps = self.run.begun_ns, self.run.kernel.steps
         is_near_end, report_s = False, monotonic() + REPLAY_S
@@ -85,7 +85,7 @@ class RunOpening:
             "digest": run.kernel.trace.digest(), "saved_digest": self.document.digest,
         }
 
-    def _repeat(self) -> Generator[int, None, None]:
+    def _repeat(self) -> Generator[int]:
         run, document, taken = self.run, self.document, len(self.run.kernel.inbox.inputs)
         left = self.folder.inputs(taken)
         if before := list(islice(left, max(0, self._unshown - taken))):

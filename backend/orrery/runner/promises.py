@@ -7,12 +7,10 @@ The program around a run calls `WallTimers.run_due` now and then; nothing here b
 import heapq
 from collections.abc import Awaitable, Callable, Coroutine, Generator
 from itertools import count
-from typing import Any, Generic, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 
-class Promise(Generic[T]):
+class Promise[T]:
     """A value that comes later. Only the first value or error counts."""
 
     def __init__(self) -> None:
@@ -44,7 +42,7 @@ class Promise(Generic[T]):
         else:
             self._callbacks.append(callback)
 
-    def __await__(self) -> Generator["Promise[T]", None, T]:
+    def __await__(self) -> Generator[Promise[T], None, T]:
         if not self.done:
             yield self
         return self.result()
@@ -56,7 +54,7 @@ class Promise(Generic[T]):
             callback()
 
 
-class Work(Promise[T]):
+class Work[T](Promise[T]):
     """A coroutine that runs, and its result."""
 
     def __init__(self, coroutine: Coroutine[Promise[Any], None, T]) -> None:
@@ -135,7 +133,7 @@ class WallTimers:
         self.call_later(delay_s, lambda: promise.resolve(None))
         return promise
 
-    async def within(self, limit_s: float, waits_for: Awaitable[T], otherwise: T) -> T:
+    async def within[T](self, limit_s: float, waits_for: Awaitable[T], otherwise: T) -> T:
         """The result of a promise or coroutine; `otherwise` if it takes too long, and then it is cancelled."""
         work = Work(_result_of(waits_for))
         either: Promise[None] = Promise()
@@ -149,5 +147,5 @@ class WallTimers:
             work.cancel()
 
 
-async def _result_of(waits_for: Awaitable[T]) -> T:
+async def _result_of[T](waits_for: Awaitable[T]) -> T:
     return await waits_for

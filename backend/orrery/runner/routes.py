@@ -15,7 +15,7 @@ import inspect
 import logging
 import re
 from collections.abc import Callable, Iterator, Mapping
-from typing import Any, NamedTuple, TypeVar, get_args, get_origin, get_type_hints
+from typing import Any, NamedTuple, get_args, get_origin, get_type_hints
 from urllib.parse import parse_qs
 
 from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError, create_model
@@ -26,8 +26,6 @@ from orrery.runner.live_run import LiveRun
 from orrery.runner.promises import Work, WorkCancelled
 from orrery.runner.refusals import UNEXPECTED, HttpReply, Refusal, refuse, refuse_field
 from orrery.teaching.exercises.shortcuts import ShortcutRefused
-
-F = TypeVar("F", bound=Callable[..., Any])
 
 LARGEST = 2**63 - 1
 
@@ -58,13 +56,13 @@ class Route(NamedTuple):
 class Routes:
     """A table of paths, with those of other tables."""
 
-    def __init__(self, *others: "Routes") -> None:
+    def __init__(self, *others: Routes) -> None:
         self._routes: list[Route] = [route for other in others for route in other._routes]
 
-    def get(self, path: str) -> Callable[[F], F]:
+    def get[F: Callable[..., Any]](self, path: str) -> Callable[[F], F]:
         return self._adding("GET", path)
 
-    def post(self, path: str) -> Callable[[F], F]:
+    def post[F: Callable[..., Any]](self, path: str) -> Callable[[F], F]:
         return self._adding("POST", path)
 
     def __iter__(self) -> Iterator[Route]:
@@ -111,7 +109,7 @@ class Routes:
         work.when_done(finish)
         return work.cancel
 
-    def _adding(self, method: str, path: str) -> Callable[[F], F]:
+    def _adding[F: Callable[..., Any]](self, method: str, path: str) -> Callable[[F], F]:
         def add(function: F) -> F:
             self._routes.append(_route(method, path, function))
             return function

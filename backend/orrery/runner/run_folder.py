@@ -92,7 +92,7 @@ class RunFolder:
             bare = {"inputs": (), "until_ns": 0, "until_steps": 0, "digest": ""}
             self.write_header(RunHeader(run=document.model_copy(update=bare)))
 
-    def create_until(self, earlier: "RunFolder", t_ns: int, name: str) -> None:
+    def create_until(self, earlier: RunFolder, t_ns: int, name: str) -> None:
         """Writes a new run that is the same as an earlier one up to an instant. It lacks the same actions, which
         is not reported again. Raises NotSaved or ValueError."""
         with self._creating():

@@ -15,7 +15,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, TypeVar
+from typing import Any
 
 from orrery.machinery.objects import Document
 from orrery.scheduler.changes import (
@@ -35,7 +35,6 @@ from orrery.scheduler.pod_requirements.requests import CPU
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
 from orrery.scheduler.verdict import Code, Status
 
-Result = TypeVar("Result")
 MAX_EXTENDER_SCORE = 10
 _PER_POINT = MAX_NODE_SCORE // MAX_EXTENDER_SCORE
 _ANYTHING = Action.ADD | Action.DELETE | Action.UPDATE | Action.UPDATE_LABELS | Action.UPDATE_TAINTS | (
@@ -159,7 +158,7 @@ class Extenders:
         return left
 
 
-def run_with_answers(
+def run_with_answers[Result](
     extenders: Extenders,
     chance: Chance,
     run: Callable[[Extenders, Chance], Result],

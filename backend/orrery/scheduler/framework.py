@@ -28,7 +28,6 @@ message names the plugin, the point and the error, and the scheduler goes on wit
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TypeVar
 
 from orrery.scheduler.binding.handle import Chance, Handle, WaitingOnPermit
 from orrery.scheduler.changes import ClusterEvent
@@ -79,8 +78,6 @@ __all__ = [
     "failure", "points_of", "raised", "unresolvable", "unschedulable",
 ]
 
-SomePlugin = TypeVar("SomePlugin", bound=Plugin)
-
 
 class Framework:
     """The plugins of one profile with their weights, grouped by extension point.
@@ -127,7 +124,7 @@ class Framework:
         by_name = {plugin.name: plugin for plugin in self.plugins}
         return tuple(by_name[name] for name in given[point])
 
-    def _of(self, kind: type[SomePlugin], *points: str) -> tuple[SomePlugin, ...]:
+    def _of[SomePlugin: Plugin](self, kind: type[SomePlugin], *points: str) -> tuple[SomePlugin, ...]:
         """The plugins of that kind that are called at the first of the points, then those called only at another."""
         found = dict.fromkeys(plugin for point in points for plugin in self.called[point])
         return tuple(plugin for plugin in found if isinstance(plugin, kind))

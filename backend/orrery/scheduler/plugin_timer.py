@@ -7,12 +7,8 @@ must not read real time.
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import ParamSpec, TypeVar
 
 from orrery.scheduler.decision import Timing
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 class PluginTimer:
@@ -22,11 +18,11 @@ class PluginTimer:
         self._clock = clock
         self._spent: dict[tuple[str, str], list[int]] = {}
 
-    def run(self, point: str, plugin: str, call: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
+    def run[**P, T](self, point: str, plugin: str, call: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
         """Calls ``call`` and measures it."""
         return self.wrapped(point, plugin, call)(*args, **kwargs)
 
-    def wrapped(self, point: str, plugin: str, call: Callable[P, T]) -> Callable[P, T]:
+    def wrapped[**P, T](self, point: str, plugin: str, call: Callable[P, T]) -> Callable[P, T]:
         """``call``, measured each time it is called."""
         clock, spent = self._clock, self._spent.setdefault((point, plugin), [0, 0])
 

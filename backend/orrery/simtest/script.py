@@ -8,11 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import TypeVar
 
 MILLISECOND = 1_000_000
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +30,7 @@ class ScriptedFault:
         return text + (f" for {self.for_ns // MILLISECOND} ms" if self.for_ns else "")
 
 
-def shrink(items: Sequence[T], fails: Callable[[Sequence[T]], bool], *, most_trials: int = 400) -> list[T]:
+def shrink[T](items: Sequence[T], fails: Callable[[Sequence[T]], bool], *, most_trials: int = 400) -> list[T]:
     """The shortest list that still fails, found by leaving parts out (Zeller and Hildebrandt's ddmin).
 
     `items` itself must fail. No single item of the result can be left out, unless `most_trials` was reached.

@@ -27,7 +27,7 @@ class LocalAddress(NamedTuple):
         return {VARIABLE: json.dumps(self)}
 
     @classmethod
-    def from_environment(cls) -> "LocalAddress":
+    def from_environment(cls) -> LocalAddress:
         return cls(*json.loads(os.environ.pop(VARIABLE)))
 
 

@@ -32,7 +32,7 @@ class FolderLock:
             if self.path.exists():
                 threading.Thread(target=files.remove_folder, args=(self.path,), daemon=True).start()
 
-    def move_folder(self, target: Path) -> "FolderLock | None":
+    def move_folder(self, target: Path) -> FolderLock | None:
         """Renames the folder. Returns its lock, or None if another server has taken that meanwhile. Raises OSError."""
         if files.OPEN_FILES_ARE_PINNED:
             self.release()  # if another server takes the lock now, its open file prevents the move

@@ -18,7 +18,7 @@ class ProcessActivity(NamedTuple):
     is_runnable: bool
 
 
-def start_child(command: Sequence[str], **options: Any) -> "subprocess.Popen[bytes]":
+def start_child(command: Sequence[str], **options: Any) -> subprocess.Popen[bytes]:
     """Starts a process that exits by itself when its connection closes. On Windows it is killed with this one."""
     if sys.platform == "win32":
         from orrery.system.windows_job import add_to_job
@@ -31,7 +31,7 @@ def start_child(command: Sequence[str], **options: Any) -> "subprocess.Popen[byt
 
 
 @contextmanager
-def tied_child(command: Sequence[str], **options: Any) -> "Iterator[subprocess.Popen[Any]]":
+def tied_child(command: Sequence[str], **options: Any) -> Iterator[subprocess.Popen[Any]]:
     """Yields a child process that ends with the block, even if this process is killed."""
     with start_child(command, **options) as child, ExitStack() as ending:
         ending.callback(child.kill)
@@ -45,7 +45,7 @@ def tied_child(command: Sequence[str], **options: Any) -> "Iterator[subprocess.P
         yield child
 
 
-def run_child(command: Sequence[str], given: str = "", **options: Any) -> "subprocess.CompletedProcess[str]":
+def run_child(command: Sequence[str], given: str = "", **options: Any) -> subprocess.CompletedProcess[str]:
     """Runs a `tied_child` with this input, and returns its exit code and its output."""
     pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
     with tied_child(command, encoding="utf-8", errors="replace", **pipes, **options) as child:
@@ -53,7 +53,7 @@ def run_child(command: Sequence[str], given: str = "", **options: Any) -> "subpr
     return subprocess.CompletedProcess(command, child.returncode, output, errors)
 
 
-def family_of(process: int) -> "list[psutil.Process]":
+def family_of(process: int) -> list[psutil.Process]:
     """Returns a process and its descendants. In a Windows venv, python.exe only launches the real interpreter."""
     try:
         parent = psutil.Process(process)

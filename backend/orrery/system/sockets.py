@@ -14,7 +14,7 @@ if sys.platform == "win32":
     class _PersistentProactor(asyncio.IocpProactor):
         """Keeps accepting if a client leaves while it is being accepted. asyncio would close the listening port."""
 
-        def accept(self, listener: socket.socket) -> "asyncio.Future[Any]":
+        def accept(self, listener: socket.socket) -> asyncio.Future[Any]:
             return asyncio.ensure_future(self._accept_next(listener))
 
         async def _accept_next(self, listener: socket.socket) -> Any:

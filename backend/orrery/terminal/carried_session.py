@@ -22,7 +22,7 @@ class CarriedShell(BaseModel):
     aliases: dict[str, str]
 
     @classmethod
-    def of(cls, shell: Shell) -> "CarriedShell":
+    def of(cls, shell: Shell) -> CarriedShell:
         return cls.model_construct(
             host=shell.context.hostname, directory=shell.directory, variables=shell.variables,
             exported=list(shell.exported), arrays=shell.arrays, aliases=shell.aliases,

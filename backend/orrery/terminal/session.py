@@ -203,7 +203,7 @@ class TerminalSession:
         self._prompt("busy" if self._driver is not None else "more" if self._pending else "ready")
 
     @types.coroutine
-    def _start(self, text: str) -> Generator[Any, None, None]:
+    def _start(self, text: str) -> Generator[Any]:
         """A generator, because a run may end between a line and its first step: Python would then warn about a
         coroutine that was never awaited."""
         drive: Any = self._drive(text)

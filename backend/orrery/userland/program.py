@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Awaitable, Callable, Container, Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from orrery.client import ApiClient
 from orrery.kernel import Address, Process
@@ -25,8 +25,6 @@ QueryForecast = Callable[[str, str], Awaitable["DnsAnswer"]]
 
 PORT_OPTION = re.compile(r"(?<![\w-])--?(?:(?:http-|listen-)?port[= ]|listen[= ]:)(\d{1,5})\b")
 """Names a server's main port in its command line."""
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +75,7 @@ class Parts:
     def add(self, *parts: object) -> None:
         self._parts += parts
 
-    def __getitem__(self, kind: type[T]) -> T:
+    def __getitem__[T](self, kind: type[T]) -> T:
         for part in self._parts:
             if isinstance(part, kind):
                 return part

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 from zlib import crc32
 
 from orrery.kernel import (
@@ -22,8 +22,6 @@ from orrery.kernel import (
     Stream,
     sleep,
 )
-
-T = TypeVar("T")
 
 GRPC, HTTP_CONNECT = "GRPC", "HTTPConnect"
 NO_TUNNEL = "Unavailable"
@@ -90,7 +88,7 @@ class Tunnel(Channel):
         dial, send = Dial(self._config.protocol, self._target, kind, body, self._shown, streaming=True), super().stream
         return await self._patiently(lambda: send(kind, dial, timeout_ns=timeout_ns, quiet=quiet))
 
-    async def _patiently(self, attempt: Callable[[], Awaitable[T]]) -> T:
+    async def _patiently[T](self, attempt: Callable[[], Awaitable[T]]) -> T:
         """gRPC waits for a server that does not listen."""
         config, end_ns = self._config, self._process.now_ns + DIAL_NS
         why = f"dial unix {config.socket}: connect: no such file or directory" if config.socket else (

@@ -7,15 +7,12 @@ selector requires, so that a change is offered to one of them and not to all (``
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Generic, TypeVar
 
 from orrery.machinery.fields import FieldTerm, Reader
 from orrery.machinery.objects import Document
 
-T = TypeVar("T")
 
-
-class KindListeners(Generic[T]):
+class KindListeners[T]:
     """Listeners by their numbers, which grow."""
 
     __slots__ = ("_by_field", "_of_all", "_terms")

@@ -68,7 +68,7 @@ class _Direction(NamedTuple):
 
 
 def _looked_up(tables: _Tables, block: int) -> int:
-    return reduce(xor, map(list.__getitem__, tables, block.to_bytes(_BLOCK)))
+    return reduce(xor, map(list.__getitem__, tables, block.to_bytes(_BLOCK), strict=False))
 
 
 @lru_cache

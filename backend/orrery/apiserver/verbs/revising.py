@@ -8,7 +8,6 @@ based on etcd's version.
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 
 from orrery.apiserver import reasons, service_allocation
 from orrery.apiserver.exchange import PASS, Exchange
@@ -18,7 +17,6 @@ from orrery.machinery.digits import is_decimal
 from orrery.machinery.objects import Document, meta, resource_version_of
 from orrery.machinery.wire import StatusError
 
-T = TypeVar("T")
 Change = Callable[[Document], Awaitable[Document]]
 
 ALLOCATION_TRIES = 16
@@ -28,7 +26,7 @@ class OnlyCached(Exception):
     """There is nothing to do according to the cached version: check with etcd's."""
 
 
-async def attempt(
+async def attempt[T](
     registry: ObjectRegistry, exchange: Exchange, namespace: str, name: str,
     work: Callable[[Document, bool], Awaitable[T]],
 ) -> T:

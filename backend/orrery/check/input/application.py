@@ -112,11 +112,11 @@ class OwnApplication:
         random = RandomStream(placement, "order")
         return in_order(sorted(self.created, key=lambda _: random.unit()) if placement > 1 else self.created)
 
-    def assuming(self, *assumptions: str) -> "OwnApplication":
+    def assuming(self, *assumptions: str) -> OwnApplication:
         """Returns a copy with further assumptions."""
         return replace(self, assumptions=(*self.assumptions, *assumptions))
 
-    def with_stand_ins(self, repositories: Sequence[str], startup_ns: int = USUAL_STARTUP_NS) -> "OwnApplication":
+    def with_stand_ins(self, repositories: Sequence[str], startup_ns: int = USUAL_STARTUP_NS) -> OwnApplication:
         """Returns a copy in which plain stand-ins replace these images. Earlier start-up times take precedence."""
         plain = dict.fromkeys(repositories, startup_ns) | dict(self.config.images.assumed.plain)
         assumed = AssumedImages(exist=True, plain=tuple(plain.items()))

@@ -169,7 +169,7 @@ def _etcd(repetitions: int, progress: Progress) -> Iterator[str]:
         return
     count, took_s = etcd_speed.reads()
     figures["reads"] = count / took_s
-    titles = etcd_speed.FIGURES | {"reads": ("ranges of 50 keys of 20,000 by three members, 32 clients", "ranges/s")}
+    titles = {**etcd_speed.FIGURES, "reads": ("ranges of 50 keys of 20,000 by three members, 32 clients", "ranges/s")}
     yield measure.table(
         "etcd, simulated in one process (CPU time), compared with a real etcd using gRPC and a disk (wall-clock time)",
         "simulated", "real", [measure.BenchRow(*titles[name], figures[name], figure) for name, figure in real.items()],

@@ -1,4 +1,5 @@
 """`orrery chaos`."""
+from __future__ import annotations
 
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
@@ -95,7 +96,7 @@ def command(
     return INTERRUPTED if run.interrupted else 0
 
 
-def _cluster(address: str) -> "ClusterExecutor":
+def _cluster(address: str) -> ClusterExecutor:
     from orrery.server.remote.seeds import ClusterExecutor
 
     return ClusterExecutor(address)

@@ -1,4 +1,5 @@
 """`orrery check`."""
+from __future__ import annotations
 
 import logging
 import os
@@ -103,7 +104,7 @@ def command(
         executor = ClusterExecutor(ray)
         copier = RemoteCopier(executor, jobs or executor.cpus)
 
-    def announce(first: "CheckFinding") -> None:
+    def announce(first: CheckFinding) -> None:
         if saved is None or not is_known(first, saved):
             progress.tell(printable(f"first finding: {first.place}: {first.sentence}"))
 
@@ -124,7 +125,7 @@ def command(
     return code
 
 
-def _read_baseline(path: Path) -> "SavedReport":
+def _read_baseline(path: Path) -> SavedReport:
     """Returns the report in a baseline file. Raises ClickException."""
     from orrery.check.baseline import UnusableBaseline, parse_baseline
     from orrery.machinery.encoding.text import NotText, read_text
@@ -150,7 +151,7 @@ def _fail_on(text: str) -> list[str]:
     return words
 
 
-def _watch_command(paths: Sequence[str], config: Path | None, occasion: "Occasion", skip_s: int) -> str:
+def _watch_command(paths: Sequence[str], config: Path | None, occasion: Occasion, skip_s: int) -> str:
     """Returns the shell command that plays a failure on the page."""
     words = ["orrery", "serve", *(word for path in paths for word in ("--from", path))]
     words += ["--config", str(config)] if config is not None else []
@@ -158,7 +159,7 @@ def _watch_command(paths: Sequence[str], config: Path | None, occasion: "Occasio
     return shlex.join([*words, "--failure", occasion.failure.id, *(("--skip", str(skip_s)) if skip_s else ())])
 
 
-def _print(report: "CheckReport", context: "ReportContext", output: str) -> None:
+def _print(report: CheckReport, context: ReportContext, output: str) -> None:
     """Writes the report to standard output in the chosen format."""
     from orrery.check.formats.json_report import as_json
     from orrery.check.formats.junit import as_junit

@@ -1,4 +1,5 @@
 """`orrery explain`."""
+from __future__ import annotations
 
 import json
 import os
@@ -82,7 +83,7 @@ def command(
         click.echo(yaml.safe_dump(documents, sort_keys=False, allow_unicode=writes_utf8(), width=100), nl=False)
 
 
-def _table(cluster: "OfflineCluster", shown: "list[PodDecision]") -> None:
+def _table(cluster: OfflineCluster, shown: list[PodDecision]) -> None:
     from orrery.cli.explain_table import AsciiSymbols, paragraphs
 
     style = None if writes_utf8() else AsciiSymbols()
@@ -92,7 +93,7 @@ def _table(cluster: "OfflineCluster", shown: "list[PodDecision]") -> None:
         click.echo(text)
 
 
-def _options(config_file: Path | None, plugins: tuple[Path, ...], scheduler: str | None) -> "ExplainOptions":
+def _options(config_file: Path | None, plugins: tuple[Path, ...], scheduler: str | None) -> ExplainOptions:
     from orrery.cli.extender_http import ask
     from orrery.machinery.encoding.text import NotText, read_text
     from orrery.scheduler.custom.loading import PluginError, plugins_of
@@ -121,7 +122,7 @@ def _options(config_file: Path | None, plugins: tuple[Path, ...], scheduler: str
     return ExplainOptions(profiles, extenders=config.extenders, ask=ask)
 
 
-def _objects_in(file: str) -> "list[LocatedObject]":
+def _objects_in(file: str) -> list[LocatedObject]:
     """The objects of a file, of all files of a folder, or of standard input."""
     from orrery.machinery.encoding import text
     from orrery.scheduler.explainer.cluster import ObjectError
@@ -149,7 +150,7 @@ def _objects_in(file: str) -> "list[LocatedObject]":
         raise click.ClickException(f"{error}.") from None
 
 
-def _read(objects: "list[LocatedObject]") -> "OfflineCluster":
+def _read(objects: list[LocatedObject]) -> OfflineCluster:
     from orrery.scheduler.explainer.cluster import ObjectError, read_cluster
 
     if not objects:

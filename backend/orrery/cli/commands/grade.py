@@ -1,4 +1,5 @@
 """`orrery grade`."""
+from __future__ import annotations
 
 from collections.abc import Sequence
 from itertools import chain, count
@@ -77,7 +78,7 @@ def command(
     return int(any(each.has_problem for each in graded))
 
 
-def _lesson_at(path: Path) -> "Lesson":
+def _lesson_at(path: Path) -> Lesson:
     from orrery.teaching.lessons.library import built_in_exams
     from orrery.teaching.lessons.reading import LessonError
 
@@ -90,7 +91,7 @@ def _lesson_at(path: Path) -> "Lesson":
     return found
 
 
-def _assign(files: Sequence["GradedFile"], given: "Lesson | None", names: Sequence[str]) -> dict[str, "Exercise"]:
+def _assign(files: Sequence[GradedFile], given: Lesson | None, names: Sequence[str]) -> dict[str, Exercise]:
     """Tells each file what was set, and returns all those exercises."""
     from orrery.cli import grades
     from orrery.teaching.exercises.library import built_in_exercises
@@ -114,7 +115,7 @@ def _assign(files: Sequence["GradedFile"], given: "Lesson | None", names: Sequen
     return {name: each for file in read for name, each in file.exercises.items()}
 
 
-def _check_is_known(files: Sequence["GradedFile"], *, has_names: bool) -> None:
+def _check_is_known(files: Sequence[GradedFile], *, has_names: bool) -> None:
     """Without the lesson, a gradebook must not get a 0 for work that belongs to it, nor practice for an exam."""
     read = [(file, file.hand_in) for file in files if file.hand_in is not None]
     for file, hand_in in read:

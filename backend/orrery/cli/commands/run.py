@@ -1,4 +1,5 @@
 """`orrery run`."""
+from __future__ import annotations
 
 import json
 import time
@@ -36,7 +37,7 @@ def _list_faults(context: click.Context, _: click.Parameter, wanted: bool) -> No
     context.exit()
 
 
-def _describe(argument: "FaultArgument") -> str:
+def _describe(argument: FaultArgument) -> str:
     """ "extra_ms (0 to 60000)", or "[path]" for one that may be left out."""
     name = argument.name if argument.required else f"[{argument.name}]"
     return name if argument.least is None else f"{name} ({argument.least:.0f} to {argument.most:.0f})"
@@ -116,7 +117,7 @@ def command(
     }))
 
 
-def _read_script(path: Path | None) -> "list[Step]":
+def _read_script(path: Path | None) -> list[Step]:
     from orrery.run.script import ScriptError, read_script
 
     if path is None:
@@ -129,7 +130,7 @@ def _read_script(path: Path | None) -> "list[Step]":
         raise click.ClickException(f"--script {path}: {error}.") from None
 
 
-def _within(steps: "list[Step]", span_ns: int) -> "list[Step]":
+def _within(steps: list[Step], span_ns: int) -> list[Step]:
     """The steps that the run reaches; warns about the others."""
     late = [step.at_ns / SECOND for step in steps if step.at_ns > span_ns]
     if late:
@@ -141,7 +142,7 @@ def _within(steps: "list[Step]", span_ns: int) -> "list[Step]":
     return [step for step in steps if step.at_ns <= span_ns]
 
 
-def _perform(step: "Step", run: "LocalRun") -> None:
+def _perform(step: Step, run: LocalRun) -> None:
     try:
         run.ask("act", verb=step.verb, arguments=step.arguments)
     except ValueError as error:
@@ -152,7 +153,7 @@ def _perform(step: "Step", run: "LocalRun") -> None:
 class _Playing:
     """Lets virtual time pass, and says how far the run is."""
 
-    run: "LocalRun"
+    run: LocalRun
     span_ns: int
     progress: Progress
     begin_s: float

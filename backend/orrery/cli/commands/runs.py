@@ -1,4 +1,5 @@
 """`orrery runs`."""
+from __future__ import annotations
 
 import http.client
 import json
@@ -96,12 +97,12 @@ def delete(run: str, data: Path | None) -> None:
     _refusing(lambda: store.delete(_find(store, run).id))
 
 
-def _warn_of_damage(run: "StoredRun") -> None:
+def _warn_of_damage(run: StoredRun) -> None:
     if run.damaged:
         click.echo(f"orrery: warning: {run.id}: {getattr(run.message, 'en', run.message)}.", err=True)
 
 
-def _store(data: Path | None) -> "RunStore":
+def _store(data: Path | None) -> RunStore:
     from orrery.server.branches.run_store import RunStore
 
     folder = data_folder(data)
@@ -123,7 +124,7 @@ def _refusing(work: Callable[[], Any]) -> Any:
         raise click.ClickException(f"{error.args[0]}.") from None
 
 
-def _find(store: "RunStore", wanted: str) -> "StoredRun":
+def _find(store: RunStore, wanted: str) -> StoredRun:
     """The run with this id or name, or the only one whose id begins so."""
     runs = store.list({}).runs
     found = [run for run in runs if wanted in (run.id, run.name)] or [run for run in runs if run.id.startswith(wanted)]

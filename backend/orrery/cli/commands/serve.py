@@ -1,4 +1,5 @@
 """`orrery serve`."""
+from __future__ import annotations
 
 import asyncio
 import gc
@@ -105,7 +106,7 @@ def command(
     pace: Literal["cinematic", "real-time", "fastest"], data: Path | None, no_data: bool, data_limit: int,
     run_memory: int | None,
     checkpoint_memory: int | None, ray: str | None, new: bool, open_page: bool, lessons: tuple[Path, ...],
-    public_url: "PublicUrl | None", in_browser: bool, demo: bool, sources: tuple[str, ...], placement: int | None,
+    public_url: PublicUrl | None, in_browser: bool, demo: bool, sources: tuple[str, ...], placement: int | None,
     failure: str | None, skip: int,
 ) -> None:
     """Start the server, with separate ports for the page, the Kubernetes API and each etcd member.
@@ -148,7 +149,7 @@ def command(
 
     etcd_host, page = etcd_host or loopback_for(host), _OpenOnce(open_page)
 
-    def load_options() -> "ServerOptions":
+    def load_options() -> ServerOptions:
         from orrery.cli.data_folder import usable_data_folder
         from orrery.server.web.server import ServerOptions
 
@@ -160,7 +161,7 @@ def command(
             worker=_worker_files() if in_browser else None, demo=demo, opening=opening,
         )
 
-    def ready(options: "ServerOptions") -> None:
+    def ready(options: ServerOptions) -> None:
         tell_addresses(options, len(members))
         if failure:
             moment = f"{skip} s after {failure} begins" if skip else f"where {failure} begins"
@@ -208,7 +209,7 @@ def _check_sources(
         raise click.UsageError("--from defines its own cluster: omit --demo and --scheduler-plugin.")
 
 
-def _worker_files() -> "WorkerFiles":
+def _worker_files() -> WorkerFiles:
     from orrery.cluster import default_config
     from orrery.run.documents import new_run
     from orrery.server.web.worker_files import WorkerFiles
@@ -223,7 +224,7 @@ def _worker_files() -> "WorkerFiles":
         raise click.ClickException(f"--in-browser: {str(error).rstrip('.')}.") from None
 
 
-def _machines(address: str) -> "ClusterProcesses":
+def _machines(address: str) -> ClusterProcesses:
     from orrery.server.remote.machines import ClusterProcesses
 
     return ClusterProcesses(address)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import TypeVar
 
 from orrery.client import Informer
 from orrery.controllers.workloads.pods import available_after_ns
@@ -23,7 +22,6 @@ from orrery.machinery.objects import (
 from orrery.machinery.time import parse_time
 
 Labels = tuple[tuple[str, str], ...]
-T = TypeVar("T")
 
 
 @dataclass(slots=True)
@@ -100,7 +98,7 @@ class PodTallies:
             del self._tallies[key]
 
 
-def _add(counts: Counter[T], key: T, step: int) -> None:
+def _add[T](counts: Counter[T], key: T, step: int) -> None:
     counts[key] += step
     if not counts[key]:
         counts.pop(key)

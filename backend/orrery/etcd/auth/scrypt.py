@@ -23,7 +23,7 @@ def plain_scrypt(password: bytes, salt: bytes, n: int, r: int) -> bytes:
         earlier.append(words)
         words = _mixed(words)
     for _ in range(n):
-        words = _mixed(list(map(xor, words, earlier[words[-16] % n])))
+        words = _mixed(list(map(xor, words, earlier[words[-16] % n], strict=False)))
     return _block(password, layout.pack(*words), 1)
 
 
@@ -35,7 +35,7 @@ def _block(password: bytes, salt: bytes, number: int) -> bytes:
 def _mixed(words: list[int]) -> list[int]:
     blocks = [words[-16:]]
     for at in range(0, len(words), 16):
-        given = list(map(xor, blocks[-1], words[at : at + 16]))
+        given = list(map(xor, blocks[-1], words[at : at + 16], strict=False))
         state = given.copy()
         for target, first, second, bits in _STEPS:
             total = (state[first] + state[second]) & _WORD

@@ -1,4 +1,5 @@
 """Faults of hosts: their power, clocks and disks."""
+from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
@@ -14,12 +15,12 @@ SHUTDOWN = "shutdown"  # as a host's `off_by`
 GRACE_NS = 30 * SECOND
 
 
-def _restart(host: "Host") -> None:
+def _restart(host: Host) -> None:
     host.crash()
     host.start()
 
 
-def _cannot_shut_down(host: "Host") -> str:
+def _cannot_shut_down(host: Host) -> str:
     if host.up and not host.off_by:
         return ""
     return localized(
@@ -27,7 +28,7 @@ def _cannot_shut_down(host: "Host") -> str:
     )
 
 
-def _shut_down(host: "Host") -> None:
+def _shut_down(host: Host) -> None:
     async def work() -> None:
         if host.on_shutdown is not None:
             await host.on_shutdown(GRACE_NS)
@@ -39,12 +40,12 @@ def _shut_down(host: "Host") -> None:
     host.on_crash.append(lambda name: task.kill())
 
 
-def _break_device(host: "Host", device: str) -> None:
+def _break_device(host: Host, device: str) -> None:
     host.broken_devices[device] = None
     host.kernel.fault_causes.note(f"devices {host.name}", host.kernel.cause.parent)
 
 
-def _repair_devices(host: "Host") -> None:
+def _repair_devices(host: Host) -> None:
     host.broken_devices.clear()
     host.kernel.fault_causes.note(f"devices {host.name}", 0)
 
@@ -107,11 +108,11 @@ CLOCK_FAULTS = (
 )
 
 
-def _files(host: "Host", path: str) -> list[str]:
+def _files(host: Host, path: str) -> list[str]:
     return [file for file in host.disk.list(path) if host.disk.size_bytes(file)]
 
 
-def _nothing_to_corrupt(host: "Host", path: str = "", at: float = 0) -> str:
+def _nothing_to_corrupt(host: Host, path: str = "", at: float = 0) -> str:
     if _files(host, path):
         return ""
     return localized(
@@ -121,7 +122,7 @@ def _nothing_to_corrupt(host: "Host", path: str = "", at: float = 0) -> str:
     )
 
 
-def _corrupt(host: "Host", path: str, at: float) -> None:
+def _corrupt(host: Host, path: str, at: float) -> None:
     """Flips a bit of the newest file whose path begins with `path`, so far into it."""
     file = _files(host, path)[-1]
     size_bytes = host.disk.size_bytes(file)

@@ -1,4 +1,5 @@
 """Applies faults and repairs by name."""
+from __future__ import annotations
 
 from collections import deque
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -27,7 +28,7 @@ class AppliedFault(NamedTuple):
 class FaultInjector:
     """Applies faults to a kernel. Each begins a flow of its own, so that its consequences can be told from the rest."""
 
-    def __init__(self, kernel: "Kernel") -> None:
+    def __init__(self, kernel: Kernel) -> None:
         self._kernel = kernel
         self.targets = ClusterTargets()
         self.applied: deque[AppliedFault] = deque(maxlen=APPLIED_KEPT)
@@ -52,6 +53,6 @@ class FaultInjector:
         does.run(target, **rest)
         return flow
 
-    def note_bug(self, process: "Process", error: BaseException) -> None:
+    def note_bug(self, process: Process, error: BaseException) -> None:
         self.bugs.append((process.id, error))
         del self.bugs[:-100]

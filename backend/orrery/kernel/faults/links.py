@@ -1,4 +1,5 @@
 """Faults of links, and of the network that they make up."""
+from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
@@ -73,19 +74,19 @@ def _between(groups: Sequence[Sequence[str]]) -> Iterator[tuple[str, str]]:
     return ((a, b) for at, group in enumerate(groups) for other in groups[at + 1 :] for a in group for b in other)
 
 
-def _partition(kernel: "Kernel", groups: Sequence[Sequence[str]]) -> None:
+def _partition(kernel: Kernel, groups: Sequence[Sequence[str]]) -> None:
     """Cuts every link between hosts of different groups; hosts in no group are left alone."""
     for a, b in _between(groups):
         kernel.network.cut(a, b, by=partition_name(groups))
 
 
-def _partitions(kernel: "Kernel") -> Sequence[Values]:
+def _partitions(kernel: Kernel) -> Sequence[Values]:
     """Each partition that still cuts a link."""
     names = {name: None for link in kernel.network.links() for cuts in link.cut.values() for name in cuts if name}
     return [{"groups": partition_groups(name)} for name in names if not tagged_zone(name)]
 
 
-def _join_groups(kernel: "Kernel", groups: Sequence[Sequence[str]] | None) -> None:
+def _join_groups(kernel: Kernel, groups: Sequence[Sequence[str]] | None) -> None:
     """Ends that partition; without groups every cut."""
     network = kernel.network
     if groups is None:

@@ -1,4 +1,5 @@
 """Faults of processes."""
+from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
@@ -9,7 +10,7 @@ if TYPE_CHECKING:
     from orrery.kernel.process import Process
 
 
-def _cannot_start(process: "Process") -> str:
+def _cannot_start(process: Process) -> str:
     if process.host.up:
         return ""
     return localized(

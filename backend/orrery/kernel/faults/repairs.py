@@ -1,4 +1,5 @@
 """Repairs of everything about a disk, a link, all links, or the whole cluster. New faults are repaired too."""
+from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
@@ -23,7 +24,7 @@ def _repair(faults: Sequence[Fault], target: Any) -> None:
             fault.repair(target)
 
 
-def _repair_disk(host: "Host") -> None:
+def _repair_disk(host: Host) -> None:
     disk = host.disk
     if disk.slow_ns or disk.full or disk.lies or disk.tears:
         host.set_disk(slow_ns=0, full=False, lies=False, tears=False)  # at once, as one change
@@ -35,7 +36,7 @@ def _repair_link(ends: Ends) -> None:
     _repair(LINK_FAULTS, ends)
 
 
-def _repair_links(kernel: "Kernel") -> None:
+def _repair_links(kernel: Kernel) -> None:
     for link in kernel.network.links():
         ends = Ends(kernel.network, link.a, link.b)
         if not link.healthy:
@@ -43,7 +44,7 @@ def _repair_links(kernel: "Kernel") -> None:
         _repair(LINK_FAULTS, ends)
 
 
-def _repair_all(kernel: "Kernel") -> None:
+def _repair_all(kernel: Kernel) -> None:
     """Links, clocks and disks in order, and every host, process and program running."""
     _repair_links(kernel)
     for container in kernel.faults.targets.faulty_containers():

@@ -1,4 +1,5 @@
 """What a fault can break, and how it is found by its name."""
+from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
@@ -33,21 +34,21 @@ NAMED_BY: Mapping[Target, tuple[Argument, ...]] = {
 class Ends(NamedTuple):
     """A link as a fault sees it: from host `a` to host `b`."""
 
-    network: "Network"
+    network: Network
     a: str
     b: str
 
     @property
-    def link(self) -> "Link":
+    def link(self) -> Link:
         return self.network.link(self.a, self.b)
 
 
 class TargetZone(NamedTuple):
-    kernel: "Kernel"
+    kernel: Kernel
     name: str
 
     @property
-    def hosts(self) -> "list[Host]":
+    def hosts(self) -> list[Host]:
         return [self.kernel.hosts[name] for name in self.kernel.faults.targets.hosts_in(self.name)]
 
     @property
@@ -61,14 +62,14 @@ def tagged_zone(tag: str) -> str:
     return tag.removeprefix(_OF_ZONE) if tag.startswith(_OF_ZONE) and " / " not in tag else ""
 
 
-def faulty_zones(kernel: "Kernel") -> list[TargetZone]:
+def faulty_zones(kernel: Kernel) -> list[TargetZone]:
     """The zones that have a fault."""
     cuts = (name for link in kernel.network.links() for name in link.cut.get(link.a, ()))
     tags = dict.fromkeys((*(host.off_by for host in kernel.hosts.values()), *cuts))
     return [TargetZone(kernel, name) for name in map(tagged_zone, tags) if name]
 
 
-def find_target(kernel: "Kernel", target: Target, values: Mapping[str, Any]) -> tuple[str, Any]:
+def find_target(kernel: Kernel, target: Target, values: Mapping[str, Any]) -> tuple[str, Any]:
     """The target's name in the trace, and what the functions of a fault get: the process, the host (also for its clock
     and its disk), the Ends of the link, the container, the zone, or the kernel for the whole network. Raises
     ValueError with a sentence."""
@@ -105,7 +106,7 @@ def partition_groups(name: str) -> list[list[str]]:
     return [group.split(",") for group in name.split(" / ")]
 
 
-def _process(kernel: "Kernel", component: str) -> "Process":
+def _process(kernel: Kernel, component: str) -> Process:
     try:
         return kernel.process(component)
     except KeyError:
@@ -114,7 +115,7 @@ def _process(kernel: "Kernel", component: str) -> "Process":
         )) from None
 
 
-def _zone(kernel: "Kernel", name: str) -> TargetZone:
+def _zone(kernel: Kernel, name: str) -> TargetZone:
     zone = TargetZone(kernel, name)
     if not zone.hosts and zone not in faulty_zones(kernel):
         raise ValueError(localized(
@@ -124,14 +125,14 @@ def _zone(kernel: "Kernel", name: str) -> TargetZone:
     return zone
 
 
-def find_host(kernel: "Kernel", host: str) -> "Host":
+def find_host(kernel: Kernel, host: str) -> Host:
     """Raises ValueError with a sentence."""
     if host not in kernel.hosts:
         raise ValueError(localized("there is no host '{host}'", "{host} 호스트가 없습니다.", host=host))
     return kernel.hosts[host]
 
 
-def _check_groups(kernel: "Kernel", groups: Sequence[Sequence[str]]) -> None:
+def _check_groups(kernel: Kernel, groups: Sequence[Sequence[str]]) -> None:
     seen: set[str] = set()
     for host in (host for group in groups for host in group):
         find_host(kernel, host)

@@ -1,4 +1,5 @@
 """Faults of all machines of a zone at once."""
+from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
@@ -26,7 +27,7 @@ def _crash(zone: TargetZone) -> None:
             host.crash()
 
 
-def _crashed(zone: TargetZone) -> "list[Host]":
+def _crashed(zone: TargetZone) -> list[Host]:
     return [host for host in zone.kernel.hosts.values() if host.off_by == zone.tag and not host.deleted]
 
 

@@ -1,7 +1,6 @@
 """The parser, from the grammar of the package ``cel-python``.
 
-Importing this module builds it, which takes half a second. So only one thread does that while the others wait, as it
-must be: Lark uses `ast`, which before Python 3.11.5 can fail in two threads at once.
+Importing this module builds it, which takes half a second. So only one thread does that while the others wait.
 """
 
 from importlib.util import find_spec

@@ -134,7 +134,7 @@ def equal(left: Any, right: Any) -> bool:
     if isinstance(left, Optional):
         return bool(left.present == right.present and equal(left.value, right.value))
     if isinstance(left, list):
-        return len(left) == len(right) and all(map(equal, left, right))
+        return len(left) == len(right) and all(map(equal, left, right, strict=False))
     if isinstance(left, Mapping):
         return left.keys() == right.keys() and all(equal(value, right[key]) for key, value in left.items())
     return bool(left == right)

@@ -134,7 +134,7 @@ def metric_text(metric: Object, status: Object) -> str:
 def _cells(autoscaler: Object, now_s: int) -> Cells:
     spec, status = autoscaler.get("spec") or {}, autoscaler.get("status") or {}
     target, metrics = spec.get("scaleTargetRef") or {}, spec.get("metrics") or ()
-    known = [*(status.get("currentMetrics") or ()), *({} for _ in metrics)]
+    known: list[Object] = [*(status.get("currentMetrics") or ()), *({} for _ in metrics)]
     texts = [metric_text(metric, current) for metric, current in zip(metrics, known, strict=False)]
     shown = ", ".join(texts[:MAX_SHOWN]) or NONE
     if len(texts) > MAX_SHOWN:

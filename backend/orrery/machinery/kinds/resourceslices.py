@@ -42,10 +42,10 @@ class ResourceSliceStrategy(Strategy):
     def with_times(self, new: Document, old: Document | None, now: Callable[[], str]) -> Document:
         if all(taint.get("timeAdded") for taint in _taints(new)):
             return new
-        new = deep_copy(new)
-        for taint in _taints(new):
+        timed: Document = deep_copy(new)
+        for taint in _taints(timed):
             set_defaults(taint, timeAdded=now())
-        return new
+        return timed
 
 
 def _taints(resource_slice: Document) -> list[Document]:

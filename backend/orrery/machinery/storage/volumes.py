@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 from orrery.machinery import quantity
 from orrery.machinery.objects import (
@@ -26,8 +26,6 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.machinery.selectors import LabelSelector, from_object
-
-Volume = TypeVar("Volume", bound=Mapping[str, Any])
 
 CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class"
 DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class"
@@ -215,7 +213,7 @@ def has_modes(volume: Object, claim: Object) -> bool:
     return all(mode in offered for mode in dig(claim, "spec", "accessModes", default=None) or ())
 
 
-def fitting(claim: Object, volumes: Iterable[Volume]) -> tuple[list[Volume], list[Volume]]:
+def fitting[Volume: Mapping[str, Any]](claim: Object, volumes: Iterable[Volume]) -> tuple[list[Volume], list[Volume]]:
     """The volumes reserved for a claim, then the free ones that match it, the smallest first.
 
     Node affinity is not considered.

@@ -8,13 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import wraps
-from typing import Any, TypeVar
+from typing import Any
 
 import orjson
 
 from orrery.machinery.objects import Document
-
-T = TypeVar("T")
 
 MAX_SPECS = 1_000
 LONGEST = 32 * 1024  # bytes of JSON; longer specs are not kept
@@ -53,7 +51,7 @@ def results_of(spec: Document) -> dict[object, Any]:
     return _results.get(id(spec)) or {}
 
 
-def once(compute: Callable[[Document], T]) -> Callable[[Document], T]:
+def once[T](compute: Callable[[Document], T]) -> Callable[[Document], T]:
     """Remembers the results of a function for the kept copies."""
 
     @wraps(compute)

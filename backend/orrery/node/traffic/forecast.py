@@ -7,7 +7,7 @@ both nodes, and the containers at the address. It goes on after an obstacle, so 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from typing import Any, Literal, NamedTuple, TypeVar
+from typing import Any, Literal, NamedTuple
 
 from orrery.kernel import Host
 from orrery.node.containerd.running import Running
@@ -16,8 +16,6 @@ from orrery.node.proxy.rules import Destination, Jump, RuleTable
 from orrery.node.traffic.connection import PROXY, without_proxy
 from orrery.node.traffic.fetch import listens
 from orrery.node.traffic.network import NodeNetwork, PodNetwork, is_filtered
-
-T = TypeVar("T")
 
 LONG_AFTER_START_NS = 1 << 60
 
@@ -127,7 +125,7 @@ class Forecast:
         self._shared: dict[tuple[object, ...], Any] = {}
         self._shared_at = (0, 0)
 
-    def shared(self, client: ForecastClient, key: tuple[object, ...], find: Callable[[], T]) -> T:
+    def shared[T](self, client: ForecastClient, key: tuple[object, ...], find: Callable[[], T]) -> T:
         """Returns a result that is the same for many clients. It holds until the next instant or event."""
         kernel = self.network.nodes[client.node].host.kernel
         if (now := (kernel.now_ns, kernel.trace.count)) != self._shared_at:

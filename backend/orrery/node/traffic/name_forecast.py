@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Coroutine
 from functools import partial
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from orrery.node.proxy.rules import Destination, is_in
 from orrery.node.traffic.forecast import Forecast, ForecastClient, Obstacle, Target, Way, joined
@@ -12,7 +12,6 @@ from orrery.userland.dns import DNS_PORT, DnsAnswer, DnsQuery
 from orrery.userland.program import QueryForecast
 from orrery.userland.resolver import Resolver, Unresolved
 
-T = TypeVar("T")
 ReadFile = Callable[[str], str | None]
 
 
@@ -66,7 +65,7 @@ def _way_to(forecast: Forecast, client: ForecastClient, servers: tuple[str, ...]
     return joined(ways) if ways else Way((), (Obstacle("no-name-server", client.node),))
 
 
-def _at_once(work: Coroutine[Any, Any, T]) -> T:
+def _at_once[T](work: Coroutine[Any, Any, T]) -> T:
     """The result of a coroutine that never waits."""
     try:
         work.send(None)

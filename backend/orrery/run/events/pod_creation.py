@@ -31,7 +31,7 @@ class _Reached(NamedTuple):
 
     number: int
     event: TraceEvent
-    before: "_Reached | None"
+    before: _Reached | None
     call: int  # of the request that creates the Pod
     pod: str
 

@@ -156,7 +156,7 @@ class Arrivals:
         return None if at is None else (self._numbers[at], self._times_ns[at])
 
 
-def _places(column: "array[int]", value: int, at: int) -> Iterator[int]:
+def _places(column: array[int], value: int, at: int) -> Iterator[int]:
     """The indexes of a value in a column, from `at` on."""
     while at < len(column):
         # A search in the lowest bytes is ten times as fast as `column.index`.

@@ -25,7 +25,7 @@ class MenuCommand:
         self._path: tuple[RequestHop, ...] | None = None
         self._begun_ns = run.kernel.now_ns
 
-    def undoes(self, other: "MenuCommand") -> bool:
+    def undoes(self, other: MenuCommand) -> bool:
         action = ACTIONS.get(other.origin.get("action", ""))
         return action is not None and (action.undo, other.origin["of"]) == (self.origin["action"], self.origin["of"])
 

@@ -26,14 +26,14 @@ class Patience:
         self._settle()
         return self._left_s if self._since_s else None
 
-    def wait(self) -> "WaitingClient":
+    def wait(self) -> WaitingClient:
         """A client begins to wait for an answer."""
         self._settle()
         waiting = WaitingClient(self)
         self._since_s[waiting] = self._settled_s
         return waiting
 
-    def forget(self, waiting: "WaitingClient") -> None:
+    def forget(self, waiting: WaitingClient) -> None:
         if waiting in self._since_s:
             self._settle()
             self._since_s.pop(waiting, None)

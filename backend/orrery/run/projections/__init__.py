@@ -6,7 +6,7 @@ simulated. An error in one is caught by `orrery.run.guard`, and `rebuilding` res
 """
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from orrery.cluster import Cluster
 from orrery.etcd.events import (
@@ -90,7 +90,6 @@ OF_ONE_ETCD: tuple[type[TraceEvent], ...] = (
     EtcdApplied, EtcdCompacted, EtcdRestored, EtcdWatchChanged, LeaseChanged, RaftLogChanged, RaftSnapshotInstalled,
     RaftStateChanged, VoteCast, VotesCounted,
 )
-P = TypeVar("P")
 
 
 class Projections:
@@ -196,7 +195,7 @@ class Projections:
         tell = self.consequences.repeat_began
         self._store.guard.call(part_of(tell), tell, until_ns, otherwise=None)
 
-    def _add(self, kind: Callable[..., P], *arguments: Any) -> P:
+    def _add[P](self, kind: Callable[..., P], *arguments: Any) -> P:
         projection = self._rebuilding.make(kind, *arguments)
         for event_type, handlers in handlers_of(projection).items():
             self._handlers[event_type] = (*self._handlers.get(event_type, ()), *handlers)

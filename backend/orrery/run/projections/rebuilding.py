@@ -6,7 +6,7 @@ is made. The others, which collect state event by event, are given events that l
 
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from orrery.cluster import Cluster
 from orrery.cluster.stored_values import plain_value
@@ -35,8 +35,6 @@ from orrery.run.facts.objects.stored import Objects, Stored, Watcher
 from orrery.run.facts.workloads.pods_and_nodes import Workloads
 from orrery.run.guard import ErrorGuard, part_of
 from orrery.run.record_store import RecordStore
-
-P = TypeVar("P")
 
 ONE_OBJECT = "an object in etcd"  # one that cannot be shown does not affect the others
 
@@ -121,7 +119,7 @@ class Rebuilding:
         }
         self._rebuild = {ONE_OBJECT: self._objects} | {kind.__name__: how for kind, how in rebuild.items()}
 
-    def make(self, kind: Callable[..., P], *arguments: Any) -> P:
+    def make[P](self, kind: Callable[..., P], *arguments: Any) -> P:
         """Creates a projection, and keeps its arguments to create it again."""
         made = kind(*arguments)
         self._made[type(made).__name__] = (made, arguments)
@@ -131,11 +129,11 @@ class Rebuilding:
         """Rebuilds the projection of this name, if it needs it."""
         self._rebuild.get(part, lambda: None)()
 
-    def _get(self, kind: type[P]) -> P:
+    def _get[P](self, kind: type[P]) -> P:
         made: P = self._made[kind.__name__][0]
         return made
 
-    def _reset(self, kind: type[P]) -> P:
+    def _reset[P](self, kind: type[P]) -> P:
         """Gives a projection its first state. The object stays the same, because others refer to it."""
         made, arguments = self._made[kind.__name__]
         kind.__init__(made, *arguments)

@@ -11,12 +11,10 @@ import sys
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from itertools import islice
-from typing import TypeVar
 
 from orrery.kernel import localized
 
 log = logging.getLogger("orrery.run")
-T = TypeVar("T")
 LOOK_S = 0.25  # between two looks for the parent
 COPY_LOST = localized("the copy of the cluster has failed", "클러스터 복사본이 실패했습니다")
 
@@ -66,12 +64,12 @@ def end_with_parent(parent: int) -> None:
     signal.setitimer(signal.ITIMER_REAL, LOOK_S, LOOK_S)
 
 
-def in_fork(work: Callable[[], T]) -> T:
+def in_fork[T](work: Callable[[], T]) -> T:
     """Does `work` in a fork, and waits for its result. Raises CopyLost."""
     return next(in_forks([work], 1))[1]
 
 
-def in_forks(works: Iterable[Callable[[], T]], at_once: int) -> Iterator[tuple[int, T]]:
+def in_forks[T](works: Iterable[Callable[[], T]], at_once: int) -> Iterator[tuple[int, T]]:
     """Does each work in a fork of its own. Yields each result with the position of its work, as soon as it is there.
     Raises CopyLost."""
     waiting, running = enumerate(works), dict[int, tuple[int, int, list[bytes]]]()  # by pipe

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from time import monotonic
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary
 
 import orjson
@@ -20,8 +20,6 @@ ALONE_S = 0.25  # computing time for one request
 WATCHED_S = 0.03  # and while others watch the run; the same time then passes before the next one gets any
 MOST_COLLECTING = 8  # pages that save the same run; the oldest one makes room
 MOST_BYTES = 400_000  # of one reply, so that the page can stop close to its limit
-
-Item = TypeVar("Item")
 
 routes = Routes()
 
@@ -97,7 +95,7 @@ def _next_chapter(run: LiveRun, after: int, asked: DetailsRequest) -> RecordedCh
     return next((each for each in wanted if each.number > after), None)
 
 
-def _for_a_while(run: LiveRun, items: Iterable[Item]) -> Iterator[Item]:
+def _for_a_while[Item](run: LiveRun, items: Iterable[Item]) -> Iterator[Item]:
     """As many of the first ones as the run has time for, perhaps none."""
     began_s, is_watched = monotonic(), run.audience.viewers > 1
     if is_watched and began_s < _busy_until_s.get(run, 0.0):

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Coroutine, Sequence
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from orrery.client import ApiClient, InformerCache
 from orrery.machinery.resources import Resource
 from orrery.scheduler.state.nodeinfo import PodInfo
 
-Shared = TypeVar("Shared")
 
 class Chance(Protocol):
     """A source of random numbers; the kernel's RandomStream is one."""
@@ -67,7 +66,7 @@ class Handle(Protocol):
         """Runs a coroutine in the background."""
         ...
 
-    def shared(self, kind: type[Shared]) -> Shared:
+    def shared[Shared](self, kind: type[Shared]) -> Shared:
         """The one object of this type that the plugins of all profiles share; created when it is first asked for."""
         ...
 

@@ -8,7 +8,6 @@ from typing import Any
 from orrery.client import ApiClient, EventRecorder, Informer, InformerCache
 from orrery.kernel import Event, Process, sleep
 from orrery.machinery.resources import Resource
-from orrery.scheduler.binding.handle import Shared
 from orrery.scheduler.binding.permits import Permits
 from orrery.scheduler.framework import WaitingOnPermit
 from orrery.scheduler.state.nodeinfo import PodInfo
@@ -68,7 +67,7 @@ class PluginHandle:
     def start(self, work: Coroutine[Any, Any, object]) -> None:
         self._process.spawn(work, name="plugin")
 
-    def shared(self, kind: type[Shared]) -> Shared:
+    def shared[Shared](self, kind: type[Shared]) -> Shared:
         if kind not in self._shared:
             self._shared[kind] = kind()
         found: Shared = self._shared[kind]

@@ -8,7 +8,7 @@ object are in the same state.
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Mapping
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 from weakref import ref
 
 from orrery.scheduler.pod_requirements.requests import Amounts, add, subtract
@@ -20,8 +20,6 @@ if TYPE_CHECKING:
 
 _MAX_NEXT = 64
 _MAX_KNOWN = 256
-
-Result = TypeVar("Result")
 
 
 class Load:
@@ -79,7 +77,7 @@ class Load:
 UNLOADED = Load({}, {})
 
 
-class SimilarNodesCache(Generic[Result]):
+class SimilarNodesCache[Result]:
     """Results that depend only on allocatable resources and load, computed once for similar nodes."""
 
     __slots__ = ("_known", "_work_out")

@@ -142,7 +142,7 @@ class BranchExercise:
     def set_deadline(self, ends_s: float) -> None:
         self.ends_s = ends_s
 
-    def inherit(self, parent: "BranchExercise") -> None:
+    def inherit(self, parent: BranchExercise) -> None:
         self.is_private = parent.is_private
 
     def follow(self, on_progress: Callable[[AttemptProgress], object]) -> None:
@@ -194,7 +194,7 @@ class Branch:
     def change_origin(self, **fields: Any) -> None:
         self.origin = self.origin._replace(**fields)
 
-    def make(self, making: Awaitable[None], writing: "asyncio.Future[object] | None" = None) -> None:
+    def make(self, making: Awaitable[None], writing: asyncio.Future[object] | None = None) -> None:
         """Opens its run in the background, until the branch is stopped."""
         self.making, self._writing = asyncio.ensure_future(making), writing
 

@@ -24,7 +24,7 @@ class RunCallFailed(RuntimeError):
 class RunCall:
     """An open call. A program that reads its items slowly slows the run's sending down, not the run."""
 
-    def __init__(self, connection: "RunConnection", number: int) -> None:
+    def __init__(self, connection: RunConnection, number: int) -> None:
         self.connection = connection
         self._number = number
         self._items: asyncio.Queue[Any] = asyncio.Queue()

@@ -29,7 +29,7 @@ class ProcessLink(asyncio.Protocol):
     """A connected process. `on_news` gets what its run tells; `on_end` is called when the process ends by itself,
     and `on_silence` when it stops answering, or answers again."""
 
-    def __init__(self, greet: "Callable[[ProcessLink, str], object]") -> None:
+    def __init__(self, greet: Callable[[ProcessLink, str], object]) -> None:
         self.connection = RunConnection(self._write, self._take)
         self.on_news: News = lambda name, data: None
         self.on_end: Callable[[], object] = lambda: None
@@ -96,7 +96,7 @@ class RunProcesses:
         """Whether another run fits. `starting`: how many are being made, and do not have their memory yet."""
         return is_enough_for_a_branch(starting)
 
-    def fork_server(self) -> "asyncio.Future[ProcessLink]":
+    def fork_server(self) -> asyncio.Future[ProcessLink]:
         """Returns the process that new ones are copied from, and starts it if there is none."""
         if self._first is None or (self._first.done() and self._has_ended(self._first)):
             self._first = asyncio.ensure_future(self._execute())
@@ -148,12 +148,12 @@ class RunProcesses:
             raise RunLost("the run's process did not start")
         return await connected
 
-    def _expect(self, key: str) -> "asyncio.Future[ProcessLink]":
+    def _expect(self, key: str) -> asyncio.Future[ProcessLink]:
         connected = self._expected[key] = asyncio.get_running_loop().create_future()
         return connected
 
     @staticmethod
-    def _has_ended(started: "asyncio.Future[ProcessLink]") -> bool:
+    def _has_ended(started: asyncio.Future[ProcessLink]) -> bool:
         return started.cancelled() or started.exception() is not None or started.result().connection.is_lost
 
     def _watch(self, process: ProcessLink, key: str) -> None:

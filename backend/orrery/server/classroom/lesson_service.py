@@ -178,7 +178,7 @@ class LessonService:
         await self.save()
 
     def _begin(self, purpose: object, work: Coroutine[Any, Any, None]) -> None:
-        def ended(task: "asyncio.Task[None]") -> None:
+        def ended(task: asyncio.Task[None]) -> None:
             if not task.cancelled() and (error := task.exception()) and self._tasks.get(purpose) is task:
                 self._apply(position.Failed(_problem_of(error)))
 

@@ -45,7 +45,7 @@ class Recorders:
             self._booted.add_done_callback(_end)
         self._booted = None
 
-    async def _copy_of(self, booting: "asyncio.Task[ProcessLink]") -> ProcessLink | None:
+    async def _copy_of(self, booting: asyncio.Task[ProcessLink]) -> ProcessLink | None:
         """Returns a copy of the booted process. If that has failed or become the copy, the next section boots again."""
         copy = None
         with suppress(RunLost, RunCallFailed):
@@ -64,6 +64,6 @@ class Recorders:
         return process
 
 
-def _end(booting: "asyncio.Task[ProcessLink]") -> None:
+def _end(booting: asyncio.Task[ProcessLink]) -> None:
     if not booting.cancelled() and booting.exception() is None:
         booting.result().end()

@@ -3,15 +3,12 @@
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Executor, as_completed
 from dataclasses import replace
-from typing import TypeVar
 
 from orrery.check.copiers import LocalCopier
 from orrery.check.settled_cluster import ClusterChange, Recipe, SettledCluster
 from orrery.run.trials.failures import TrialFailure
 from orrery.run.trials.outcome import FailureOutcome
 from orrery.runner.collector import collect_rarely, ignore_ended_clusters
-
-T = TypeVar("T")
 
 
 class RemoteCopier:
@@ -25,7 +22,7 @@ class RemoteCopier:
         futures = [self._executor.submit(_outcomes_of, settled.recipe, share) for share in shares]
         return (outcome for future in as_completed(futures) for outcome in future.result())
 
-    def changed(self, settled: SettledCluster, change: ClusterChange, work: Callable[[SettledCluster], T]) -> T:
+    def changed[T](self, settled: SettledCluster, change: ClusterChange, work: Callable[[SettledCluster], T]) -> T:
         return work(SettledCluster(replace(settled.recipe, change=change)))  # an executor does not survive a fork
 
 

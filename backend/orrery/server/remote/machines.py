@@ -32,7 +32,7 @@ log = logging.getLogger("orrery.server.remote")
 class RemoteLink(ProcessLink):
     """The connection with a process on another machine."""
 
-    def __init__(self, greet: Callable[[ProcessLink, str], object], machine: "RayMachine", number: int) -> None:
+    def __init__(self, greet: Callable[[ProcessLink, str], object], machine: RayMachine, number: int) -> None:
         super().__init__(greet)
         self.machine = machine
         self._remote_number = number

@@ -19,7 +19,7 @@ class ClusterExecutor(Executor):
         if self.cpus < 1:
             raise RemoteError(f"the Ray cluster at {address} has no CPUs")
 
-    def submit(self, function: Callable[..., Any], /, *arguments: Any, **named: Any) -> "Future[Any]":
+    def submit(self, function: Callable[..., Any], /, *arguments: Any, **named: Any) -> Future[Any]:
         computed: Future[Any] = self._compute.remote(release(), function, arguments, named).future()
         result: Future[Any] = Future()
 

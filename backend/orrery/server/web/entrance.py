@@ -82,7 +82,7 @@ class Entrance:
         await started(self.server, self.serving)
 
 
-async def started(server: uvicorn.Server, serving: "asyncio.Future[None]") -> None:
+async def started(server: uvicorn.Server, serving: asyncio.Future[None]) -> None:
     """Waits until a server accepts connections. Raises OSError if it cannot."""
     while not server.started:
         if serving.done():

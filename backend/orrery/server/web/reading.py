@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import TypeVar
 
 import orjson
 from pydantic import ValidationError
@@ -13,12 +12,10 @@ from orrery.records.objects import TryRequest
 from orrery.run.documents import RunDocument, read_run
 from orrery.runner.pasted_documents import read_objects
 
-T = TypeVar("T")
-
 _reader = ThreadPoolExecutor(1, "reading")
 
 
-async def read_in_thread(read: Callable[[str], T], text: str) -> T:
+async def read_in_thread[T](read: Callable[[str], T], text: str) -> T:
     """The result of `read`, without blocking the event loop."""
     return await asyncio.get_running_loop().run_in_executor(_reader, read, text)
 

@@ -24,15 +24,13 @@ A fault is one function and one line of FAULTS; it returns whether it had an eff
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from orrery.raft.membership import ConfChange, ConfChangeSingle
 from orrery.simtest.script import ScriptedFault
 
 if TYPE_CHECKING:
     from orrery.simtest.raft.world import RaftWorld
-
-T = TypeVar("T")
 
 SECOND = 1_000_000_000
 LATE_NS = SECOND
@@ -103,7 +101,7 @@ def cut_one_way(world: RaftWorld, fault: ScriptedFault) -> bool:
     return _cut(world, fault, back=False)
 
 
-def _noise(world: RaftWorld, fault: ScriptedFault, rules: list[T], rule: T) -> bool:
+def _noise[T](world: RaftWorld, fault: ScriptedFault, rules: list[T], rule: T) -> bool:
     rules.append(rule)
     world.noise.changed()
 

@@ -5,7 +5,6 @@ import logging
 import pickle
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 from orrery.check.copiers import InTurnCopier
 from orrery.check.page_requests import answer_check
@@ -13,12 +12,11 @@ from orrery.run.trials.forks import COPY_LOST, CopyLost
 from orrery.runner.collector import collect_rarely, ignore_ended_clusters
 
 log = logging.getLogger("orrery.run")
-T = TypeVar("T")
 
 
 def answer(body: str, undoing: Callable[[Callable[[], str]], str], send: Callable[[str], object]) -> None:
     """`undoing` calls a function, keeps its result, and undoes all else that it has done."""
-    def in_copy(work: Callable[[], T]) -> T:
+    def in_copy[T](work: Callable[[], T]) -> T:
         def pickled() -> str:
             try:
                 return pickle.dumps(work()).hex()

@@ -64,7 +64,7 @@ class Packs:
 
     def connect(self, fetch: Callable[[str], Any] | None) -> None:
         """Sets `fetch`, which gives a Uint8Array. None: before a snapshot, which can have no JavaScript objects."""
-        decompress = import_module("compression.zstd").decompress  # since Python 3.14
+        decompress = import_module("compression.zstd").decompress
         self.fetch = _no_pack if fetch is None else lambda name: decompress(fetch(name).to_bytes())
 
     def forget_imported(self) -> None:

@@ -62,7 +62,7 @@ class MemoryPipe(asyncio.Transport):
 
 
 class RunTask:
-    def __init__(self, ahead: BootedAhead, on_end: Callable[["RunTask"], object]) -> None:
+    def __init__(self, ahead: BootedAhead, on_end: Callable[[RunTask], object]) -> None:
         self.process = RunProcess(is_alone=False, new_run=ahead.take)
         self.pipe = MemoryPipe()
         self.process.connect(self.pipe)

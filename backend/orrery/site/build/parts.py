@@ -17,12 +17,11 @@ LOCKS = Path(__file__).parent / "locks"
 # as the Pyodide in the lock file wants them
 WHEELS = ("--python-version=3.14", "--implementation=cp", "--abi=cp314", "--platform=pyemscripten_2026_0_wasm32")
 FIRST_BUILD = "the first build needs network access"
+OLDEST_NODE = 26
 NEEDS_NODE = (
-    "building a site needs Node 22.15 or later (not 23.0 to 23.7) and npm; install them with pip install '.[site]' "
+    f"building a site needs Node {OLDEST_NODE} or later and npm; install them with pip install '.[site]' "
     "in Orrery's checkout, or with its wheel's file name in place of the dot"
 )
-# Node 23 got Zstandard later than Node 22, so the version alone does not tell.
-ASK_NODE = "process.version + ' ' + typeof require('zlib').zstdCompress"
 
 Say = Callable[[str], object]
 
@@ -43,10 +42,11 @@ def check_programs() -> None:
     """Checks quickly that the programs for the build are there and new enough. Raises SiteError."""
     program = _node_and_npm()[0]
     try:
-        version, _, compress = _output([program, "-p", ASK_NODE], "").strip().partition(" ")
-    except (SiteError, OSError):
+        version = _output([program, "--version"], "").strip()
+        major = int(version.removeprefix("v").partition(".")[0])
+    except (SiteError, OSError, ValueError):
         raise SiteError(f"{program} does not start: {NEEDS_NODE}") from None
-    if compress != "function":
+    if major < OLDEST_NODE:
         raise SiteError(f"Node {version} at {program} is too old: {NEEDS_NODE}")
     if not _cache().is_dir() and find_spec("pip") is None:
         raise SiteError("the first build needs pip: install it with 'python -m ensurepip'")

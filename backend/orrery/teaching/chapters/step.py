@@ -25,7 +25,7 @@ class StepProgress:
     the step's own conditions. `asks_next`: the next step has a question."""
 
     def __init__(
-        self, step: ChapterStep, observer: Observer, run: Simulation, before: "StepProgress | None", *, asks_next: bool
+        self, step: ChapterStep, observer: Observer, run: Simulation, before: StepProgress | None, *, asks_next: bool
     ) -> None:
         self.step, self._observer, self.began_ns, self._asks_next = step, observer, run.kernel.now_ns, asks_next
         self._home_files, self._placeholders = run.terminal.home_files, placeholders.shown_in(step)

@@ -36,7 +36,7 @@ class AttemptProgress(Model):
     def rank(self) -> tuple[int, bool]:
         return self.points, self.passed_at is not None
 
-    def includes(self, other: "AttemptProgress") -> bool:
+    def includes(self, other: AttemptProgress) -> bool:
         """Whether it has all that the other one has achieved."""
         return set(other.met) <= set(self.met) and all(a >= b for a, b in zip(self.rank, other.rank, strict=True))
 

@@ -41,7 +41,7 @@ class PlacedStep(BaseModel):
     step: LessonStep
     check: str = ""
     counts_from: int = 0
-    watched: "tuple[PlacedStep, ...] | None" = None
+    watched: tuple[PlacedStep, ...] | None = None
 
 
 class Section(BaseModel):

@@ -1,11 +1,9 @@
 """Trace events that a scene collects, to check them."""
 
-from typing import Any, TypeVar
+from typing import Any
 
 from orrery.kernel import TraceEvent
 from orrery.teaching.scenes.scene import SceneRun
-
-E = TypeVar("E", bound=TraceEvent)
 
 
 def listen(run: SceneRun, *types: type[TraceEvent], skip_heartbeats: bool = False) -> None:
@@ -19,7 +17,7 @@ def listen(run: SceneRun, *types: type[TraceEvent], skip_heartbeats: bool = Fals
     run.notes.setdefault("stops", []).append(run.kernel.trace.subscribe(sink))
 
 
-def events(run: SceneRun, kind: type[E], /, **fields: Any) -> list[E]:
+def events[E: TraceEvent](run: SceneRun, kind: type[E], /, **fields: Any) -> list[E]:
     """The collected events of one type with these fields, in order."""
     return [
         event for event in run.notes.get("events", ())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 from orrery.etcd.errors import EtcdError
 from orrery.etcd.requests.maintenance import StatusResponse
@@ -13,7 +13,6 @@ from orrery.terminal.etcdctl.context import EtcdctlContext, EtcdEndpoint, endpoi
 from orrery.terminal.etcdctl.messages import go_json, print_header
 from orrery.terminal.etcdctl.printing import as_json, duration, size, table
 
-T = TypeVar("T")
 _TITLES = (
     "endpoint", "ID", "version", "storage version", "db size", "in use", "percentage not in use", "quota", "is leader",
     "is learner", "raft term", "raft index", "raft applied index", "errors", "downgrade target version",
@@ -136,7 +135,7 @@ async def requested_endpoints(context: EtcdctlContext) -> Sequence[EtcdEndpoint]
     return [endpoint_of(url, host) for member in answer.members for url in member.client_urls]
 
 
-async def ask_all(
+async def ask_all[T](
     context: EtcdctlContext, ask: Callable[[EtcdctlContext, EtcdEndpoint], Coroutine[Any, Any, T]]
 ) -> list[T]:
     """Send a request to all endpoints in parallel; the answers are in the order of the endpoints."""

@@ -25,7 +25,7 @@ async def _describe(context: DescribeContext, obj: Object) -> str:
     writer.line(0, f"CreationTimestamp:\t{date(obj['metadata'].get('creationTimestamp'))}")
     writer.line(0, f"Reference:\t{target.get('kind')}/{target.get('name')}")
     writer.line(0, "Metrics:\t( current / target )")
-    known = [*(status.get("currentMetrics") or ()), *({} for _ in spec.get("metrics") or ())]
+    known: list[Object] = [*(status.get("currentMetrics") or ()), *({} for _ in spec.get("metrics") or ())]
     for metric, current in zip(spec.get("metrics") or (), known, strict=False):
         writer.line(1, _metric(metric, current))
     writer.line(0, f"Min replicas:\t{spec.get('minReplicas', UNSET)}")
@@ -83,7 +83,7 @@ def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: in
     status, spec = document.get("status") or {}, document["spec"]
     replicas = count_row("replicas", int(status.get("desiredReplicas") or 0), int(status.get("currentReplicas") or 0))
     yield replicas
-    known = [*(status.get("currentMetrics") or ()), *({} for _ in spec.get("metrics") or ())]
+    known: list[Object] = [*(status.get("currentMetrics") or ()), *({} for _ in spec.get("metrics") or ())]
     for metric, current in zip(spec.get("metrics") or (), known, strict=False):
         now, _, wanted = metric_text(metric, current).rpartition(": ")[2].partition("/")
         name = str(dig(metric, SOURCES[metric["type"]], "name", default=metric["type"]))

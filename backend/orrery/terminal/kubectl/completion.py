@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
-from typing import TypeVar
 
 from orrery.kernel import RpcError
 from orrery.machinery.resources import NAMESPACES, NODES, PODS, RESOURCES, Resource, by_name
@@ -18,8 +17,6 @@ from orrery.terminal.kubectl.output.formats import ALLOWED
 from orrery.terminal.kubectl.registry import VERBS
 from orrery.terminal.kubectl.verb import Verb
 from orrery.userland.options import UsageError
-
-T = TypeVar("T")
 
 _ONLY = {"node": NODES, "pod": PODS}
 
@@ -119,7 +116,7 @@ async def _served(invocation: Invocation) -> ServedKinds:
     return await _asked(invocation, kinds) or BUILT_IN
 
 
-async def _asked(invocation: Invocation, question: Callable[[Api], Awaitable[T]]) -> T | None:
+async def _asked[T](invocation: Invocation, question: Callable[[Api], Awaitable[T]]) -> T | None:
     """The server's answer; None if it cannot be reached or refuses."""
     flags = Flags(GLOBAL)
     api = None

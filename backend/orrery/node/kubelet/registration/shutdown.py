@@ -4,7 +4,6 @@ ones last (``pkg/kubelet/nodeshutdown``). Without a grace period it does nothing
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import TypeVar
 
 from orrery.kernel import SECOND, sleep
 from orrery.machinery.objects import dig
@@ -22,7 +21,6 @@ ENDED = Ending(
     "Terminated", "Pod was terminated in response to imminent node shutdown.", disruption="TerminationByKubelet"
 )
 _REFUSED = Ending("NodeShutdown", "Pod was rejected: Pod was rejected as the node is shutting down.", admitted=False)
-Item = TypeVar("Item")
 
 
 def periods(config: KubeletConfig) -> tuple[ShutdownPeriod, ...]:
@@ -36,7 +34,7 @@ def _two_periods(whole_ns: int, critical_ns: int) -> tuple[ShutdownPeriod, ...]:
     return (ShutdownPeriod(0, whole_ns - critical_ns), ShutdownPeriod(CRITICAL, critical_ns)) if whole_ns else ()
 
 
-def grouped(found: Sequence[ShutdownPeriod], items: Iterable[tuple[int, Item]]) -> list[list[Item]]:
+def grouped[Item](found: Sequence[ShutdownPeriod], items: Iterable[tuple[int, Item]]) -> list[list[Item]]:
     """The items of each period, by their priorities. Those below the lowest one belong to it."""
     groups: list[list[Item]] = [[] for _ in found]
     for priority, item in items:

@@ -25,7 +25,7 @@ from orrery.run.diagnosis.chains.link import ChainLink, caused, reported, title
 from orrery.run.diagnosis.faults.control_plane import CONTROLLERS, SCHEDULER
 from orrery.run.diagnosis.faults.silences import ComponentSilences
 from orrery.run.facts.objects.custom_kinds import CustomKindsByPrefix
-from orrery.run.facts.objects.reports import R, Report, Reports
+from orrery.run.facts.objects.reports import Report, Reports
 from orrery.run.facts.timeline.recent_events import RecentEvents
 
 NONE_WORKS = {
@@ -72,7 +72,7 @@ class WhyInquiry:
             each for each in self._testimony.reports.about(ref, self.at_ns) if self.silences.holds(each, self.at_ns)
         ]
 
-    def report(self, obj: Object, *kinds: type[R]) -> Report[R] | None:
+    def report[R: Reason](self, obj: Object, *kinds: type[R]) -> Report[R] | None:
         """Returns the report about an object with the first of these types of reason that has one."""
         found = self.reports(obj)
         matching = (each for kind in kinds for each in found if isinstance(each.reason, kind))

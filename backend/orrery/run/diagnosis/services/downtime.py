@@ -62,7 +62,7 @@ class Downtime:
             self._earlier = (*self._earlier[:CHANGES_KEPT - 1], (t_ns, before))
         return causes != before
 
-    def continued(self, t_ns: int) -> "Downtime":
+    def continued(self, t_ns: int) -> Downtime:
         """The rest of it, which is no start any more."""
         return replace(self, from_ns=t_ns, until_ns=None, is_starting=False, failed=0, causes=(), all_causes=())
 

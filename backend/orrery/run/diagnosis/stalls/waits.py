@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from orrery.client.reasons import Reason
 from orrery.cluster import Cluster
 from orrery.controllers.garbage.pod_gc import PodGarbageCollector
 from orrery.controllers.garbage.reasons import OrphansAwaited
@@ -15,7 +16,7 @@ from orrery.node.kubelet.reasons import RestartBackOff
 from orrery.records.stories import WaitKind, WaitRecord
 from orrery.run.diagnosis.faults.control_plane import CONTROLLERS
 from orrery.run.diagnosis.faults.silences import ComponentSilences
-from orrery.run.facts.objects.reports import R, Report, Reports
+from orrery.run.facts.objects.reports import Report, Reports
 from orrery.run.facts.objects.stored import Objects
 from orrery.run.record_store import RecordStore
 from orrery.run.words import settings
@@ -48,7 +49,7 @@ class RunningWaits:
     def _touch(self, now_ns: int, address: str) -> None:
         self._store.touch(now_ns, f"wait/{address}", lambda: self.by_address.get(address))
 
-    def _holding(self, kind: type[R]) -> list[Report[R]]:
+    def _holding[R: Reason](self, kind: type[R]) -> list[Report[R]]:
         now_ns = self._cluster.kernel.now_ns
         return [each for each in self._reports.current(kind) if self._silences.holds(each, now_ns)]
 

@@ -32,7 +32,7 @@ class ElectionTimer:
             return self.started_ns
         return now_ns - (now_ns - self.started_ns) % self.beat_ns
 
-    def holds(self, now: "ElectionTimer", now_ns: int, *, exactly: bool) -> bool:
+    def holds(self, now: ElectionTimer, now_ns: int, *, exactly: bool) -> bool:
         """Whether this record still describes the timer `now`."""
         if (now.timeout_ns, now.beat_ns) != (self.timeout_ns, self.beat_ns):
             return False

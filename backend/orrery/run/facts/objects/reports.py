@@ -20,7 +20,7 @@ Name = tuple[str, str, str]  # kind, namespace and name
 
 
 @dataclass(eq=False, slots=True)
-class Report(Generic[R]):
+class Report(Generic[R]):  # noqa: UP046 (inferred, R would be invariant)
     """One reason of one control loop in the process `source`."""
 
     source: str

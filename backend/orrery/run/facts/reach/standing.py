@@ -5,7 +5,7 @@ may form a circle, and that alone fails nothing. But a request never ends if eac
 """
 
 from collections.abc import Iterable, Mapping
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from orrery.node.traffic.forecast import Target
 from orrery.records.availability import ServiceState
@@ -14,7 +14,6 @@ from orrery.run.facts.reach.service import ReachedService, RequestRoute
 from orrery.run.facts.reach.services import ServiceReach
 from orrery.run.facts.traffic.dependencies import ServiceNeed
 
-T = TypeVar("T")
 Calls = tuple[tuple[RequestRoute, ServiceNeed], ...]  # of one server
 
 
@@ -52,7 +51,7 @@ def standings(reach: ServiceReach, troubled: Iterable[str]) -> dict[str, Standin
     return {key: standing for key, standing in found.items() if standing.state != "up"}
 
 
-def on_circles(calls: Mapping[T, Iterable[T]]) -> list[T]:
+def on_circles[T](calls: Mapping[T, Iterable[T]]) -> list[T]:
     """What is left after dropping, again and again, each one that calls nobody or that nobody calls."""
     left = [*calls]
     while True:

@@ -1,7 +1,7 @@
 """The last trace events of the types that pictures and answers use, however old. Heartbeats are not kept."""
 
 from collections import deque
-from typing import Any, TypeVar
+from typing import Any
 
 from orrery.apiserver.events import RequestAudited, RequestAuthorized, RequestQueued
 from orrery.client.events import TlsHandshake
@@ -27,8 +27,6 @@ from orrery.node.events import (
 )
 from orrery.run.facts.handlers import Handlers
 from orrery.scheduler.events import SchedulerStarted, SchedulingDecision
-
-E = TypeVar("E", bound=TraceEvent)
 
 # How many of each type.
 KEPT: dict[type[TraceEvent], int] = {
@@ -69,7 +67,7 @@ class RecentEvents:
     def handlers(self) -> Handlers:
         return dict.fromkeys(KEPT, self._keep)
 
-    def of(self, kind: type[E], since_ns: int = 0) -> list[E]:
+    def of[E: TraceEvent](self, kind: type[E], since_ns: int = 0) -> list[E]:
         """The kept events of a type in KEPT from an instant on, oldest first."""
         return [event for event in self._kept[kind] if event.time_ns >= since_ns]
 

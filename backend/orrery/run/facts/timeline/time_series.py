@@ -43,7 +43,7 @@ class TimeSeriesSample:
         bucket = round(PER_OCTAVE * log2(max(1, duration_ns)))
         buckets[bucket] = buckets.get(bucket, 0) + 1
 
-    def join(self, later: "TimeSeriesSample") -> None:
+    def join(self, later: TimeSeriesSample) -> None:
         self.seconds += later.seconds
         for name, value in later.counts.items():
             self.count(name, value)
@@ -62,7 +62,7 @@ class TimeSeriesSample:
         )
 
     @staticmethod
-    def unpacked(data: bytes) -> "TimeSeriesSample":
+    def unpacked(data: bytes) -> TimeSeriesSample:
         counts, peaks, states, durations, seconds = orjson.loads(data)
         return TimeSeriesSample(
             counts, peaks, states,

@@ -29,7 +29,7 @@ class FormInput:
     default: object = ""
     rule: ValueRule = WORD
     choices: Sequence[str] = ()
-    after: Callable[[Values], "FormInput"] | None = None
+    after: Callable[[Values], FormInput] | None = None
 
     @property
     def usual(self) -> str:

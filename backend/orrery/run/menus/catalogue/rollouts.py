@@ -28,7 +28,7 @@ def _tags_after(tag: str) -> Iterator[str]:
     if found := _VERSION.fullmatch(tag):
         numbers = [int(each) for each in found[2].split(".")]
         raised = ([*numbers[:at], numbers[at] + 1] for at in reversed(range(len(numbers))))
-        for each in (*raised, *([*numbers, patch] for patch in range(99, 0, -1))):
+        for each in (*raised, *([*numbers, last] for last in range(99, 0, -1))):
             yield f"{found[1]}{'.'.join(map(str, each + [0] * (len(numbers) - len(each))))}{found[3]}"
 
 

@@ -61,7 +61,7 @@ class ClusterView:
     def free_name(self, resource: Resource, namespace: str, name: str) -> str:
         return first_free(name, lambda each: self.get(resource, namespace, each) is not None)
 
-    def subject(self, address: str) -> "MenuSubject | None":
+    def subject(self, address: str) -> MenuSubject | None:
         match address.split("/"):
             case ["cluster"]:
                 return MenuSubject(self, address, ("cluster",))
@@ -74,13 +74,13 @@ class ClusterView:
                 return self._object(resource, namespace, name) if resource else None
         return None
 
-    def subject_of(self, resource: Resource, document: Document) -> "MenuSubject":
+    def subject_of(self, resource: Resource, document: Document) -> MenuSubject:
         label, namespace, name = label_of(resource), namespace_of(document), name_of(document)
         kind = resource.kind.lower() if label == resource.plural else label
         address = f"object/{label}/{namespace}/{name}"
         return MenuSubject(self, address, ("object", label), name, namespace, f"{kind}/{name}", document)
 
-    def _object(self, resource: Resource, namespace: str, name: str) -> "MenuSubject | None":
+    def _object(self, resource: Resource, namespace: str, name: str) -> MenuSubject | None:
         """An animation may still show a Pod that is gone. It has no actions, but its workload does.
         The map also shows a deleted Service that is still needed."""
         if document := self.get(resource, namespace, name):
@@ -91,7 +91,7 @@ class ClusterView:
         types = types if self._from_ns < past.versions[-1].time_ns <= self._at_ns else ()
         return replace(self.subject_of(resource, self._inventory.document(past, past.versions[-1])), types=types)
 
-    def _machine(self, name: str) -> "MenuSubject | None":
+    def _machine(self, name: str) -> MenuSubject | None:
         """A machine may have no Node, and a Node no machine."""
         host, node = self.run.kernel.hosts.get(name), self.get(NODES, "", name)
         types = (*(("object", "nodes") if node else ()), *((host.role,) if host and not host.deleted else ()))
@@ -136,7 +136,7 @@ class MenuSubject:
         return next((each for each in containers if each.get("name") == default), containers[0])
 
     @property
-    def workload(self) -> "MenuSubject | None":
+    def workload(self) -> MenuSubject | None:
         """The topmost workload among its owners. For a Service, the first one whose Pods it selects."""
         if "services" in self.types:
             return self._selected()
@@ -151,7 +151,7 @@ class MenuSubject:
             found = self.view.subject_of(resource, document)
         return found
 
-    def _selected(self) -> "MenuSubject | None":
+    def _selected(self) -> MenuSubject | None:
         selector = (self.spec.get("selector") or {}).items()
         for resource in (DEPLOYMENTS, STATEFULSETS, DAEMONSETS) if selector else ():
             for each in self.view.all_of(resource, self.namespace):

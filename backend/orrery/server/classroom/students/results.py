@@ -10,7 +10,6 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import TypeVar
 
 from orrery.records.base import Model
 from orrery.records.student_work import ReplayCheck
@@ -21,8 +20,6 @@ from orrery.teaching.exercises.progress import AttemptProgress
 
 EARLIER = "earlier.json"
 MOST_CLAIMS = 3  # earlier attempts at one exercise whose claims are not confirmed
-
-T = TypeVar("T")
 
 log = logging.getLogger("orrery.server.classroom")
 
@@ -53,7 +50,7 @@ class AttemptResult:
         """The claim, unless a replay has refuted it."""
         return self.unconfirmed if self.is_open else self.confirmed
 
-    def with_claim(self, claim: AttemptProgress) -> "AttemptResult":
+    def with_claim(self, claim: AttemptProgress) -> AttemptResult:
         """The result after the same attempt has gone on. What is confirmed is not checked again."""
         if self.confirmed.includes(claim):
             return AttemptResult(claim, claim, "", self.is_resumed)
@@ -101,7 +98,7 @@ class EarlierResults:
             remove_file(self._folder / name)
             remove_file(copy_of(self._folder / name))
 
-    def take_from(self, other: "EarlierResults") -> None:
+    def take_from(self, other: EarlierResults) -> None:
         for result in list(other):
             if (handed := other.handed(result)) is not None:
                 write_twice(self._folder / result.file, handed.model_dump_json().encode())
@@ -136,7 +133,7 @@ def _worth_keeping(results: list[AttemptResult]) -> list[AttemptResult]:
     return [each for each in results if each in (best, own, *claims[:MOST_CLAIMS])]
 
 
-def _read(path: Path, parse: Callable[[bytes], T]) -> T | None:
+def _read[T](path: Path, parse: Callable[[bytes], T]) -> T | None:
     """Reads a file, or its copy; None if both are missing or damaged. Raises OSError."""
     found = None
     with suppress(FileNotFoundError):

@@ -29,7 +29,7 @@ class PublicUrl:
     prefix: str = ""
 
     @classmethod
-    def parse(cls, text: str) -> "PublicUrl":
+    def parse(cls, text: str) -> PublicUrl:
         """Raises ValueError, with a sentence that lacks its subject and its full stop."""
         try:
             parts = urlsplit(text)

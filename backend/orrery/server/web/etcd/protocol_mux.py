@@ -63,14 +63,14 @@ class ProtocolMux:
         for end in list(self._client_ends):
             end.abort()
 
-    def _accept(self) -> "_ClientEnd":
+    def _accept(self) -> _ClientEnd:
         return _ClientEnd(self._client_ends, self._connect, self._answer)
 
 
 class _ConnectionEnd(asyncio.Protocol):
     """One end of a forwarded connection. It stops reading while the other end cannot write."""
 
-    other: "_ConnectionEnd | None" = None
+    other: _ConnectionEnd | None = None
     transport: asyncio.Transport  # from when it is connected
     _has_ended = False  # it has sent everything
     _half_closed: asyncio.TimerHandle | None = None
@@ -118,7 +118,7 @@ class _ConnectionEnd(asyncio.Protocol):
 class _ClientEnd(_ConnectionEnd):
     """The client's end. `all_ends`: those of all clients, the longest idle first."""
 
-    def __init__(self, all_ends: "dict[_ClientEnd, None]", connect: Connect, answer: Answer) -> None:
+    def __init__(self, all_ends: dict[_ClientEnd, None], connect: Connect, answer: Answer) -> None:
         self._all_ends = all_ends
         self._connect = connect
         self._answer = answer

@@ -63,7 +63,7 @@ def document_of(app: FastAPI) -> Json:
     }
 
 
-def _operation(method: str, path: str, rule: RouteRule, handler: Handler, schemas: "_Schemas") -> Json:
+def _operation(method: str, path: str, rule: RouteRule, handler: Handler, schemas: _Schemas) -> Json:
     description = handler.description
     operation: Json = {
         "operationId": "_".join(re.findall(r"[a-z]+", f"{method.lower()} {path}".replace("{", "by "))),
@@ -118,7 +118,7 @@ def _without_null(schema: Json) -> Json:
     return dict(other)
 
 
-def _responses(method: str, rule: RouteRule, handler: Handler, schemas: "_Schemas") -> Json:
+def _responses(method: str, rule: RouteRule, handler: Handler, schemas: _Schemas) -> Json:
     assert handler.result is not None
     meanings: dict[int, list[str]] = {200: []} if handler.result.media_type else {}
     for status, meaning in (*handler.description.statuses.items(), *_common_errors(method, rule, handler)):

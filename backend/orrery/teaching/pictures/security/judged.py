@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from http import HTTPStatus
 from itertools import islice, pairwise
-from typing import Any, TypeVar
+from typing import Any
 
 import orjson
 
@@ -26,7 +26,6 @@ MOST_SUBJECTS = 30
 MOST_SEARCHED = 3_000  # trace events between a verdict and the messages of its call
 _IDENTITY = re.compile(r'(.*?): user "(.*?)", groups (.*?)(, acts as ".*")?', re.DOTALL)
 _PHRASES = {status.value: http_phrase(status) for status in HTTPStatus} | {422: "Invalid", 500: "Error"}
-_Body = TypeVar("_Body")
 Filter = Callable[[RequestAuthorized], object]
 
 
@@ -94,7 +93,7 @@ class JudgedRequest:
         answer = self._body(self.run.history.forwards(self.event.id, False), ApiResponse)
         return _document(answer.body if answer and answer.ok else None)
 
-    def _body(self, events: Iterable[TraceEvent], kind: type[_Body]) -> _Body | None:
+    def _body[Body](self, events: Iterable[TraceEvent], kind: type[Body]) -> Body | None:
         for event in islice(events, MOST_SEARCHED):
             if isinstance(event, MessageSent) and event.call == self.event.call:
                 body = event.body if isinstance(event.body, kind) else getattr(event.body, "body", None)
