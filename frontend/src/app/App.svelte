@@ -152,7 +152,7 @@
 
 {#if !presentation.on}<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>{/if}
 {#if site}<SiteNotice {site} isAwaited={teaching.isWaiting} />{/if}
-<div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls} class:phone class:upright data-behind={store.isBehind && !access.follows}>
+<div class={['shell grid', { presenting: presentation.on, resting: !presentation.hasControls, phone, upright }]} data-behind={store.isBehind && !access.follows}>
   {#if hasBars}
     <TopBar />
     <ViewBar />
@@ -160,16 +160,16 @@
   <main class="relative column min-w-0 min-h-0" id="stage">
     {#if exercise.record && route.view !== 'exercise' && route.view !== 'course'}{#await import('../views/exercises/ExerciseBar.svelte') then { default: ExerciseBar }}<ExerciseBar />{/await}{/if}
     {#if hasHead}
-      <div class="head aligned gap-4-8 pad-4-8" class:wrapping={upright}>
+      <div class={['head aligned gap-4-8 pad-4-8', { wrapping: upright }]}>
         <ViewSwitch />
         {#if notesInHead}<div class="flex min-w-0 push-end"><Toasts /></div>{/if}
       </div>
     {/if}
     <BudgetNotice />
-    <div class="place grow min-h-0 relative" class:two={side.two} data-prepared={store.prepared}>
+    <div class={['place grow min-h-0 relative', { two: side.two }]} data-prepared={store.prepared}>
       <RunNotice />
       {#if side.two}<div class="part min-w-0 min-h-0 h-full">{#await loadView(route.cluster) then Picture}<Picture />{/await}</div>{/if}
-      <div class="part min-w-0 min-h-0 h-full" class:halved={side.panel && side.under}>
+      <div class={['part min-w-0 min-h-0 h-full', { halved: side.panel && side.under }]}>
         {#if title !== null}
           <div class="h-full column middle items-center gap-12 pad-16 text-center" role="status" data-testid="scene-starting">
             <b class="title text-brass">{title}</b>
@@ -181,7 +181,7 @@
       {#if presentation.on}<PresentControls />{/if}
       {#if faultPanel.cutting && route.view === 'stage'}{#await import('./faults/CutOverlay.svelte') then { default: CutOverlay }}<CutOverlay />{/await}{/if}
     </div>
-    {#if !notesInHead}<div class="notes flex" class:floating={route.isCluster} class:at-start={route.view === 'overview' && store.tellsStories} class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
+    {#if !notesInHead}<div class={['notes flex', { floating: route.isCluster, 'at-start': route.view === 'overview' && store.tellsStories, 'pad-4-8': toasts.items.length > 0 }]}><Toasts /></div>{/if}
     {#if presentation.on && route.isCluster && mayHaveLanes()}
       {#if lanes.areOpen}{#await import('./availability/ServiceLanes.svelte') then { default: ServiceLanes }}<div class="pad-4-8"><ServiceLanes /></div>{/await}
       {:else}<div class="summary relative">{#await import('./availability/SummaryLane.svelte') then { default: SummaryLane }}<SummaryLane />{/await}</div>{/if}

@@ -47,14 +47,14 @@
   }
 </script>
 
-<footer class="grid on-bar" class:phone={settings.phone} class:brief>
+<footer class={['grid on-bar', { phone: settings.phone, brief }]}>
   {#if hasLanes() && lanes.areOpen}{#await import('./availability/ServiceLanes.svelte') then { default: ServiceLanes }}<ServiceLanes />{/await}{/if}
   <div class="left aligned gap-8">
     <Transport {brief} />
     {#if !brief}<div data-need={backend.hasEnd ? undefined : 'act'}><Speed /></div>{/if}
   </div>
-  <div class="clock grid min-w-0" class:idle={store.live && !store.isBehind && mostRate == null}>
-    <output class="mono time weight-500 tight text-20" class:past={!store.live || store.isBehind} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>
+  <div class={['clock grid min-w-0', { idle: store.live && !store.isBehind && mostRate == null }]}>
+    <output class={['mono time weight-500 tight text-20', { past: !store.live || store.isBehind }]} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>
     <p class="muted aligned nowrap gap-8">
       {#if !store.live}
         <button class="live touch weight-650 rounded-card on-brass" onclick={() => store.backToLive()} data-testid="back-to-live">{t(backend.hasEnd ? 'saved.end' : 'clock.live')}</button>
@@ -77,7 +77,7 @@
   </div>
   {#if !brief || lanes.areOpen}
     <div class="aligned">
-      <button class="services touch aligned push-end gap-4 muted weight-600" class:unseen={!hasLanes()} title={t('service.lanes')} aria-expanded={lanes.areOpen} data-testid="lanes-toggle" onclick={() => (lanes.areOpen = !lanes.areOpen)}>{t('service.all')}<Icon name="chevron" size={1} /></button>
+      <button class={['services touch aligned push-end gap-4 muted weight-600', { unseen: !hasLanes() }]} title={t('service.lanes')} aria-expanded={lanes.areOpen} data-testid="lanes-toggle" onclick={() => (lanes.areOpen = !lanes.areOpen)}>{t('service.all')}<Icon name="chevron" size={1} /></button>
     </div>
   {/if}
   <div class="line grid min-w-0"><TimeBar /></div>

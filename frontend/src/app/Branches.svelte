@@ -60,8 +60,8 @@
   {#if open}
     <div class="popup one-column gap-4" role="group" aria-label={t('branch.label')} data-testid="branch-list">
       {#each access.branches as branch (branch.id)}
-        {@const shown = branch.id === currentBranch.id}
-        <div class="aligned gap-8 rounded" class:shown class:failed={branch.state === 'failed'} data-testid="branch" data-branch={branch.id}>
+        {const shown = $derived(branch.id === currentBranch.id)}
+        <div class={['aligned gap-8 rounded', { shown, failed: branch.state === 'failed' }]} data-testid="branch" data-branch={branch.id}>
           {#if naming === branch.id}
             <input class="grow"
               aria-label={t('branch.name')}

@@ -10,12 +10,12 @@
 
 {#snippet links(look: string)}
   {#each PLACES as place (place.word)}
-    {@const { home, word } = place}
+    {const { home, word } = $derived(place)}
     <ViewLink entry={home} view={viewOf(home)} {look} isCurrent={place === currentPlace()}>{t(word)}</ViewLink>
   {/each}
 {/snippet}
 
-<nav class="flex rigid" class:h-full={!settings.phone} aria-label={t('place.all')}>
+<nav class={['flex rigid', { 'h-full': !settings.phone }]} aria-label={t('place.all')}>
   {#if settings.phone}
     <Dropdown class="button small" label={t(currentPlace().word)} testid="places" opens="below-end">
       {#snippet face()}{t(currentPlace().word)}<Icon name="chevron" size={0.9} />{/snippet}

@@ -30,7 +30,7 @@
 <svelte:window onpointermove={(event) => event.pointerType !== 'touch' && (event.movementX || event.movementY) && presentation.wake()} onpointerdown={press} onkeydowncapture={({ key }) => (key === 'Tab' ? presentation.wake() : key.startsWith('Page') && presentation.rest())} />
 
 {#if presentation.hasControls && !teaching.tool}
-  <div class="flex middle {isInStrip ? 'in-strip gap-6' : 'absolute wrapping gap-8 pad-8 on-bar border rounded'}" class:aside={!isInStrip && (menu.open ?? clicks.shown)} role="toolbar" aria-label={t('top.present')} data-stays data-keeps-following data-testid="present-controls">
+  <div class={['flex middle', isInStrip ? 'in-strip gap-6' : 'absolute wrapping gap-8 pad-8 on-bar border rounded', { aside: !isInStrip && (menu.open ?? clicks.shown) }]} role="toolbar" aria-label={t('top.present')} data-stays data-keeps-following data-testid="present-controls">
     <PictureSwitch isBrief={isInStrip} />
     <button class="button" hidden={isInStrip && !!store.story} aria-label={t('key.play')} title={t('key.play')} onclick={playOrPause}><Icon name={isHeld() ? 'play' : 'pause'} fill size={1} /></button>
     {#if store.tellsStories}<div data-need="act"><Speed isBrief /></div>{/if}
@@ -42,7 +42,7 @@
       {#each [COMMANDS['save-svg'], COMMANDS['save-png'], COMMANDS['export-clip']] as { word, run } (word)}<button class="list-row" onclick={run}>{t(word)}</button>{/each}
     </Dropdown>
     <LanguageButton />
-    <button class="button" title={t('present.leave')} data-testid="present-leave" onclick={() => presentation.set(false)}><Icon name="cross" size={1} /><span class:sr={isInStrip}>{t('present.leave')}</span></button>
+    <button class="button" title={t('present.leave')} data-testid="present-leave" onclick={() => presentation.set(false)}><Icon name="cross" size={1} /><span class={{ sr: isInStrip }}>{t('present.leave')}</span></button>
   </div>
 {/if}
 {#if !store.pace.paused && store.pace.most_rate != null}<p class="slow absolute pad-4-8 on-bar border rounded"><Overloaded rate={store.pace.most_rate} /></p>{/if}

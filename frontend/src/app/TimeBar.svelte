@@ -109,29 +109,29 @@
     <div class="known absolute" style:width={percent(shareOf(span, end))}></div>
     {#if hasLanes() && !hasTerms}{#await import('./availability/SummaryLane.svelte') then { default: SummaryLane }}<SummaryLane />{/await}{/if}
     {#each hasTerms ? store.bands : [] as band (band.fromNs)}
-      {@const from = shareOf(span, band.fromNs)}
-      {@const to = shareOf(span, Math.min(end, Math.max(band.toNs, band.fromNs)))}
+      {const from = $derived(shareOf(span, band.fromNs))}
+      {const to = $derived(shareOf(span, Math.min(end, Math.max(band.toNs, band.fromNs))))}
       {#if to > 0 && from < 1}
-        {@const [left, right] = longestFree(Math.max(0, from), to, forkShares, (FORK_REM * settings.rem) / 2 / Math.max(1, width))}
-        <div class="band centered weight-600 leading-tight overflow-hidden absolute no-pointer rounded" class:none={band.term === null} style:left={percent(from)} style:width="calc({percent(to - Math.max(0, from))})" style:padding-inline="{percent(left - Math.max(0, from))} {percent(to - right)}" style:--shade={termShade(band.term ?? 0)} style:--ink-on={termInk(band.term ?? 0)} data-testid="band">
+        {const [left, right] = $derived(longestFree(Math.max(0, from), to, forkShares, (FORK_REM * settings.rem) / 2 / Math.max(1, width)))}
+        <div class={['band centered weight-600 leading-tight overflow-hidden absolute no-pointer rounded', { none: band.term === null }]} style:left={percent(from)} style:width="calc({percent(to - Math.max(0, from))})" style:padding-inline="{percent(left - Math.max(0, from))} {percent(to - right)}" style:--shade={termShade(band.term ?? 0)} style:--ink-on={termInk(band.term ?? 0)} data-testid="band">
           <span class="clip max-w-full">{band.term === null ? t('time.noLeader') : t('time.term', { term: band.term })}</span>
         </div>
       {/if}
     {/each}
     {#each periods as period, i (i)}
-      {@const from = shareOf(span, period.fromNs)}
-      {@const to = shareOf(span, Math.min(period.toNs, end))}
+      {const from = $derived(shareOf(span, period.fromNs))}
+      {const to = $derived(shareOf(span, Math.min(period.toNs, end)))}
       {#if to > 0 && from < 1}
         <div class="period {period.kind} no-phone absolute no-pointer" style:left={percent(from)} style:width="calc({percent(Math.min(1, to) - Math.max(0, from))})" style:--row={period.row} title={subjectName(period.subject)} data-testid="period"></div>
       {/if}
     {/each}
     {#each forks as fork, i (fork.id)}
-      {@const share = forkShares[i]!}
+      {const share = $derived(forkShares[i]!)}
       {#if share >= 0 && share <= 1}
         <div class="fork centered text-brass on-bar absolute no-pointer circle" style:left={percent(share)} style:width="{FORK_REM}rem" title={t('time.fork', { name: branchName(fork) })} data-testid="fork-mark"><Icon name="branch" size={1} /></div>
       {/if}
     {/each}
-    <div class="head absolute no-pointer" class:past={!store.live} style:left={percent(head)}></div>
+    <div class={['head absolute no-pointer', { past: !store.live }]} style:left={percent(head)}></div>
   </div>
   {#if timeZoom.long}
     <button class="whole no-phone muted absolute rounded-small" aria-label={t(timeZoom.whole ? 'time.recent' : 'time.all')} title={t(timeZoom.whole ? 'time.recent' : 'time.all')} onclick={() => timeZoom.toggle()} data-testid="time-window">

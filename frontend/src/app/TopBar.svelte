@@ -33,10 +33,10 @@
   }
 </script>
 
-<header class="grid items-center line-bottom on-bar" class:phone>
+<header class={['grid items-center line-bottom on-bar', { phone }]}>
   <div class="aligned h-full min-w-0 gap-8">
     {#if !settings.upright}<Logo />{/if}
-    <h1 class="weight-650 tight text-20" class:sr={phone || narrow}>{t('app.name')}</h1>
+    <h1 class={['weight-650 tight text-20', { sr: phone || narrow }]}>{t('app.name')}</h1>
     <Places />
     {#if !backend.isLive}<button class="button small" title={t('saved.about')} data-testid="saved-badge" onclick={COMMANDS.share.run}><Icon name="file" size={1} />{t('saved.badge')}</button>
     {:else}<Branches />{/if}
@@ -45,14 +45,14 @@
   <div class="tools flex nowrap" data-keeps-following>
     <AccessTools {narrow} />
     {#if access.may('faults') && !phone && !route.isExercises}
-      <button class="button" data-testid="create-pod" disabled={busy || store.restoring} title={t('lesson.hint')} onclick={() => create('create-pod')}><Icon name="sequence" size={1.2} /><span class:sr={narrow}>{t('lesson.start')}</span></button>
+      <button class="button" data-testid="create-pod" disabled={busy || store.restoring} title={t('lesson.hint')} onclick={() => create('create-pod')}><Icon name="sequence" size={1.2} /><span class={{ sr: narrow }}>{t('lesson.start')}</span></button>
       <div class="joined gap-2">
         <button class="button primary" data-testid="run-deployment" disabled={busy || store.restoring} title={t('top.deploy')} onclick={(event) => create('run-deployment', event)}>
-          <Icon name="rocket" /><span class:sr={narrow}>{t('top.deploy')}</span>
+          <Icon name="rocket" /><span class={{ sr: narrow }}>{t('top.deploy')}</span>
         </button>
         <button class="button primary" aria-haspopup="menu" aria-label={t('act.clusterMenu')} title={t('act.clusterMenu')} data-testid="cluster-menu" onclick={COMMANDS['cluster-menu'].run}><Icon name="chevron" size={1} /></button>
       </div>
-      <button class="button" class:danger={faultPanel.open} aria-expanded={faultPanel.open} title={t('faults.title')} data-testid="faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1.1} />{t('faults.break')}</button>
+      <button class={['button', { danger: faultPanel.open }]} aria-expanded={faultPanel.open} title={t('faults.title')} data-testid="faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1.1} />{t('faults.break')}</button>
     {/if}
     <button class="button" data-testid="find" aria-label={t('find.title')} title={t('find.button')} onclick={() => (dialogs.finder = true)}><Icon name="search" /></button>
     {#if !phone}<button class="button" data-testid="present" aria-label={t('top.present')} title={t('top.present')} onclick={COMMANDS.present.run}><Icon name="projector" /></button>{/if}
@@ -60,7 +60,7 @@
     <Dropdown class="button" label={t('top.menu')} testid="tools" opens="below-end">
       {#snippet face()}<Icon name="menu" />{/snippet}
       {#each phone ? PHONE_MENU : MENU as id (id)}
-        {@const { word, icon, need, run, isOn } = COMMANDS[id]}
+        {const { word, icon, need, run, isOn } = $derived(COMMANDS[id])}
         <button class="list-row" data-testid={id} data-need={need} aria-pressed={isOn?.()} onclick={run}><Icon name={icon} />{t(word)}</button>
       {/each}
       {#if inClass}{#await import('../views/exercises/MoveButton.svelte') then { default: MoveButton }}<MoveButton look="list-row" />{/await}{/if}

@@ -14,7 +14,7 @@
 {/snippet}
 
 {#if main.length > 0}
-  <nav class="flex on-bar" class:across={settings.upright} aria-label={t('view.navigation')}>
+  <nav class={['flex on-bar', { across: settings.upright }]} aria-label={t('view.navigation')}>
     {#each main as entry (entry.id)}{@render link(entry, 'entry')}{/each}
     {#if more.length > 0}
       <Dropdown class="entry" label={t('view.more')} testid="view-more" opens={settings.upright ? 'above-end' : 'beside'} aria-current={more.some(isCurrent) ? 'page' : undefined}>

@@ -1,20 +1,11 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
 // schema sha256 d118bbe6c37a1ebb48352939be44e76e35f0e86c66b6b4feeff4bbdad696336e
 
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ServerFrame".
- */
+export type Records = unknown;
 export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList;
 
-export interface Records {
-  [k: string]: unknown;
-}
 /**
  * What a person's act became: the flow that follows from it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Accepted".
  */
 export interface Accepted {
   flow: number;
@@ -22,23 +13,23 @@ export interface Accepted {
 /**
  * GET /api/rights/question. `allowed`: every API server allows it, whatever a webhook says. The rules and roles
  * are those of RBAC, if it is asked.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AccessAnswer".
  */
 export interface AccessAnswer {
   allowed: boolean;
   chains: AuthorizerChain[];
   checked: RuleCheck[];
+  /**
+   * @default []
+   */
   roles: string[];
+  /**
+   * @default ""
+   */
   rule: string;
   verdict: "allowed" | "refused" | "webhook" | "varies";
 }
 /**
  * The authorizers of the API servers on some hosts, in the order in which they are asked.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AuthorizerChain".
  */
 export interface AuthorizerChain {
   opinions: AuthorizerOpinion[];
@@ -47,19 +38,12 @@ export interface AuthorizerChain {
 }
 /**
  * `pass`: it has no opinion. `unknown`: a webhook, which only a request asks. `unasked`: an earlier one decides.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AuthorizerOpinion".
  */
 export interface AuthorizerOpinion {
   authorizer: string;
   reason: string;
   says: "allow" | "deny" | "pass" | "unknown" | "unasked";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RuleCheck".
- */
 export interface RuleCheck {
   allows: boolean;
   rule: string;
@@ -67,9 +51,6 @@ export interface RuleCheck {
 }
 /**
  * GET /api/access: what this person may do. Without a class everybody is a presenter.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AccessView".
  */
 export interface AccessView {
   address: string;
@@ -88,9 +69,6 @@ export interface AccessView {
 }
 /**
  * A text in both languages of the page.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Words".
  */
 export interface Words {
   en: string;
@@ -98,18 +76,11 @@ export interface Words {
 }
 /**
  * An address at which other devices may be able to open the page.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "JoinAddress".
  */
 export interface JoinAddress {
   interface: string;
   url: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ActionOffer".
- */
 export interface ActionOffer {
   danger: boolean;
   effect: "command" | "report" | "terminal" | "logs" | "machine";
@@ -126,10 +97,6 @@ export interface ActionOffer {
   undo: string;
   watch: Words | string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FormField".
- */
 export interface FormField {
   choices: string[];
   is_number: boolean;
@@ -139,30 +106,23 @@ export interface FormField {
 }
 /**
  * What a form would do with its current values.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ActionPreview".
  */
 export interface ActionPreview {
   line: string;
   remarks: Words[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ActionProgress".
- */
 export interface ActionProgress {
   line: string;
   number: number;
   output: string;
+  /**
+   * @default []
+   */
   path: RequestHop[];
   status: number | null;
 }
 /**
  * One step on the path of a request.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RequestHop".
  */
 export interface RequestHop {
   is_dns: boolean;
@@ -173,12 +133,12 @@ export interface RequestHop {
 }
 /**
  * POST /api/action runs it; POST /api/action/line and /api/action/preview only describe it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ActionRequest".
  */
 export interface ActionRequest {
   action: string;
+  /**
+   * @default "en"
+   */
   language?: "en" | "ko";
   of: string;
   values?: {
@@ -187,27 +147,16 @@ export interface ActionRequest {
 }
 /**
  * A cell with an age between two texts, such as "3 (12s ago)". The page counts it as its clock moves.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AgeCell".
  */
 export interface AgeCell {
   after: string;
   before: string;
   since_s: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AlarmView".
- */
 export interface AlarmView {
   alarm: string;
   member: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AlertView".
- */
 export interface AlertView {
   name: string;
   state: string;
@@ -215,28 +164,20 @@ export interface AlertView {
 }
 /**
  * The active alerts of a Prometheus.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AlertsPart".
  */
 export interface AlertsPart {
   alerts: AlertView[];
   count: number;
+  /**
+   * @default "alerts"
+   */
   kind: "alerts";
   rules: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Amount".
- */
 export interface Amount {
   amount: string;
   resource: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AnswerCount".
- */
 export interface AnswerCount {
   code: number;
   count: number;
@@ -245,20 +186,17 @@ export interface AnswerCount {
 /**
  * How many requests an API server has answered. Heartbeats and health checks are counted only in its component
  * record.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AnswersPart".
  */
 export interface AnswersPart {
   counts: AnswerCount[];
+  /**
+   * @default "answers"
+   */
   kind: "answers";
 }
 /**
  * POST /api/answers: many GET requests to a run at once, such as "/event/7". The reply has [status, body] for as
  * many of the first ones as the run had time for, perhaps none.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AnswersRequest".
  */
 export interface AnswersRequest {
   /**
@@ -268,138 +206,211 @@ export interface AnswersRequest {
 }
 /**
  * An object that belongs to an application. Pods have a `PodRecord`, and this one only when they are gone.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AppRecord".
  */
 export interface AppRecord {
+  /**
+   * @default 0
+   */
   actual: number;
   address: string;
+  /**
+   * @default null
+   */
   admits: (Words | string)[] | null;
+  /**
+   * @default false
+   */
   affinity: boolean;
+  /**
+   * @default 0
+   */
   created_ns: number;
+  /**
+   * @default false
+   */
   deleting: boolean;
+  /**
+   * @default null
+   */
   desired: number | null;
+  /**
+   * @default ""
+   */
   detail: string;
+  /**
+   * @default []
+   */
   endpoints: string[];
+  /**
+   * @default null
+   */
   gone_ns: number | null;
   id: string;
   kind: string;
   name: string;
   namespace: string;
+  /**
+   * @default 0
+   */
   node_port: number;
+  /**
+   * @default ""
+   */
   outside: string;
+  /**
+   * @default null
+   */
   owner: string | null;
+  /**
+   * @default []
+   */
   pods: string[];
+  /**
+   * @default null
+   */
   reaches: (Words | string)[] | null;
+  /**
+   * @default 0
+   */
   revision: number;
   role: "owner" | "custom" | "pod" | "service" | "ingress" | "policy" | "claim" | "namespace";
+  /**
+   * @default []
+   */
   routes: IngressRoute[];
+  /**
+   * @default ""
+   */
   state: string;
+  /**
+   * @default "app"
+   */
   type: "app";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "IngressRoute".
- */
 export interface IngressRoute {
   rule: string;
   service: string;
 }
 /**
  * What became of an act, and the flow that follows from it. No results: the cluster has not answered in time.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ApplyReply".
  */
 export interface ApplyReply {
   flow: number;
+  /**
+   * @default ""
+   */
   message: Words | string;
   results: ApplyResult[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ApplyResult".
- */
 export interface ApplyResult {
+  /**
+   * @default ""
+   */
   message: string;
   object: string;
   verb: "created" | "configured" | "unchanged" | "deleted" | "failed";
+  /**
+   * @default ""
+   */
   why: "" | "no-quorum" | "unreachable";
 }
 /**
  * POST /api/apply: YAML or JSON, several documents too, as `kubectl apply -f -` takes them.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ApplyRequest".
  */
 export interface ApplyRequest {
+  /**
+   * @default ""
+   */
   before?: string;
   text: string;
 }
 /**
  * A message, or a relation, between two boxes or borders.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Arrow".
  */
 export interface Arrow {
+  /**
+   * @default 1
+   */
   count: number;
+  /**
+   * @default false
+   */
   dashed: boolean;
+  /**
+   * @default false
+   */
   faint: boolean;
+  /**
+   * @default true
+   */
   head: boolean;
+  /**
+   * @default ""
+   */
   label: Words | string;
+  /**
+   * @default 0
+   */
   number: number;
+  /**
+   * @default false
+   */
   refused: boolean;
   source: string;
   target: string;
+  /**
+   * @default false
+   */
   thick: boolean;
+  /**
+   * @default "plain"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
 }
 /**
  * The inputs of an attempt in a browser, and how far it has come. The same of an earlier attempt in this browser,
  * if that was better.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AttemptReport-Input".
  */
-export interface AttemptReport {
+export interface AttemptReportInput {
   attempt: string;
+  /**
+   * @default ""
+   */
   best_attempt?: string;
+  /**
+   * @default ""
+   */
   best_progress?: string;
   progress: string;
 }
 /**
  * The inputs of an attempt in a browser, and how far it has come. The same of an earlier attempt in this browser,
  * if that was better.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AttemptReport-Output".
  */
-export interface AttemptReport1 {
+export interface AttemptReportOutput {
   attempt: string;
+  /**
+   * @default ""
+   */
   best_attempt: string;
+  /**
+   * @default ""
+   */
   best_progress: string;
   progress: string;
 }
 /**
  * POST /api/browser/report. `takes`: from now on the attempt is this browser's. Otherwise the answer is 409 if it
  * continues elsewhere.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AttemptReportRequest".
  */
 export interface AttemptReportRequest {
   holder: string;
-  report: AttemptReport;
+  report: AttemptReportInput;
   takes: boolean;
 }
 /**
  * A HorizontalPodAutoscaler with the metric that asks for most Pods, or else with its first.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AutoscalerRecord".
  */
 export interface AutoscalerRecord {
   address: string;
@@ -408,43 +419,82 @@ export interface AutoscalerRecord {
   metric: string;
   most: number;
   target: string;
+  /**
+   * @default "autoscaler"
+   */
   type: "autoscaler";
   value: string;
   workload: string;
 }
 /**
  * A Service that has a selector, or that Pods call.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AvailabilityRecord".
  */
 export interface AvailabilityRecord {
+  /**
+   * @default []
+   */
   answering: string[];
+  /**
+   * @default ""
+   */
   because: string;
   created_ns: number;
+  /**
+   * @default 0
+   */
   endpoints: number;
   id: string;
+  /**
+   * @default false
+   */
   is_assumed: boolean;
+  /**
+   * @default false
+   */
   is_erring: boolean;
+  /**
+   * @default false
+   */
   is_missing: boolean;
+  /**
+   * @default false
+   */
   is_starting: boolean;
+  /**
+   * @default false
+   */
   is_unreachable: boolean;
+  /**
+   * @default []
+   */
   needs: string[];
   service: string;
+  /**
+   * @default []
+   */
   silent: string[];
   state: "up" | "partly" | "down" | "failing";
+  /**
+   * @default null
+   */
   success: number | null;
+  /**
+   * @default "availability"
+   */
   type: "availability";
+  /**
+   * @default 0
+   */
   working: number;
 }
 /**
  * An API server behind the load balancer.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BackendPart".
  */
 export interface BackendPart {
   backend: string;
+  /**
+   * @default "backend"
+   */
   kind: "backend";
   reason: Words | string;
   since_ns: number;
@@ -452,37 +502,51 @@ export interface BackendPart {
 }
 /**
  * POST /api/lesson/vote
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BallotRequest".
  */
 export interface BallotRequest {
   option: number;
   question: string;
   round: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Bar".
- */
 export interface Bar {
+  /**
+   * @default ""
+   */
   address: string;
+  /**
+   * @default false
+   */
   faint: boolean;
+  /**
+   * @default ""
+   */
   kind: Words | string;
+  /**
+   * @default []
+   */
   pins: Pin[];
+  /**
+   * @default null
+   */
   result: Line | null;
+  /**
+   * @default []
+   */
   stretches: Stretch[];
   title: Words | string;
 }
 /**
  * A point of an axis.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Pin".
  */
 export interface Pin {
   at: number;
+  /**
+   * @default ""
+   */
   label: Words | string;
+  /**
+   * @default ""
+   */
   symbol:
     | ""
     | "person"
@@ -510,236 +574,364 @@ export interface Pin {
     | "load-balancer"
     | "registry"
     | "cloud-controller-manager";
+  /**
+   * @default "plain"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
 }
 /**
  * A few words with a tone. `struck`: crossed out, because it is gone or was replaced.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Line".
  */
 export interface Line {
+  /**
+   * @default ""
+   */
   address: string;
+  /**
+   * @default false
+   */
   mono: boolean;
+  /**
+   * @default false
+   */
   struck: boolean;
   text: Words | string;
+  /**
+   * @default "plain"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
 }
 /**
  * A part of an axis.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Stretch".
  */
 export interface Stretch {
   end: number;
+  /**
+   * @default false
+   */
   hollow: boolean;
+  /**
+   * @default ""
+   */
   label: Words | string;
   start: number;
+  /**
+   * @default "plain"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
 }
 /**
  * Rows on one axis: amounts, times or revisions. `rules` cross all rows; `ticks` stand below them.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Bars".
  */
 export interface Bars {
+  /**
+   * @default "bars"
+   */
   form: "bars";
   high: number;
+  /**
+   * @default 0
+   */
   low: number;
   rows: Bar[];
+  /**
+   * @default []
+   */
   rules: Pin[];
+  /**
+   * @default []
+   */
   ticks: Pin[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Batch".
- */
 export interface Batch {
+  /**
+   * @default null
+   */
   branches: BranchView[] | null;
+  /**
+   * @default []
+   */
   changes: RecordChange[];
+  /**
+   * @default null
+   */
   digest: string | null;
+  /**
+   * @default []
+   */
   marks: Mark[];
+  /**
+   * @default []
+   */
   messages: MessageView[];
+  /**
+   * @default []
+   */
   outcomes: MessageOutcome[];
+  /**
+   * @default null
+   */
   pace: Pace | null;
   seq: number;
   stretch: PlaybackSegment;
+  /**
+   * @default "batch"
+   */
   type: "batch";
 }
 /**
  * One of the server's runs: the first, one that was forked from another, or one opened from a link or file.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BranchView".
  */
 export interface BranchView {
+  /**
+   * @default false
+   */
   clients: boolean;
+  /**
+   * @default ""
+   */
   digest: string;
   forked_ns: number | null;
   id: string;
+  /**
+   * @default false
+   */
   is_private: boolean;
+  /**
+   * @default false
+   */
   is_used_by_clients: boolean;
+  /**
+   * @default null
+   */
   left_s: number | null;
+  /**
+   * @default ""
+   */
   message: Words | string;
   name: string;
+  /**
+   * @default 0
+   */
   now_ns: number;
+  /**
+   * @default ""
+   */
   owner: string;
+  /**
+   * @default 0
+   */
   pages: number;
   parent: string | null;
+  /**
+   * @default 0
+   */
   progress: number;
+  /**
+   * @default null
+   */
   same: boolean | null;
   seed: number;
   state: "making" | "ready" | "failed" | "stored";
 }
 /**
  * A new version of a record from `t_ns` on; None: the thing is gone.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RecordChange".
  */
 export interface RecordChange {
   id: string;
   record:
-    | (
-        | HostRecord
-        | ComponentRecord
-        | LinkRecord
-        | RaftRecord
-        | NodeRecord
-        | PodRecord
-        | ObjectRecord
-        | AppRecord
-        | TrafficRecord
-        | NeedsRecord
-        | AvailabilityRecord
-        | DowntimeRecord
-        | ConsequenceRecord
-        | ProblemRecord
-        | DecisionRecord
-        | BindingRecord
-        | PlacementRecord
-        | PreemptionRecord
-        | QueueRecord
-        | SchedulerRecord
-        | FlowRecord
-        | HopRecord
-        | MomentRecord
-        | WatchesRecord
-        | StoryRecord
-        | FlowProgressRecord
-        | StoryLineRecord
-        | WaitRecord
-        | ReconciliationRecord
-        | UsageRecord
-        | AutoscalerRecord
-        | BudgetRecord
-        | VolumeRecord
-        | SceneRecord
-        | TimerRecord
-        | QuorumRecord
-        | WaitingWritesRecord
-        | SafetyRecord
-        | TimingRecord
-        | InteriorRecord
-        | ChaosRecord
-        | FaultRecord
-        | SettingsRecord
-        | OutageRecord
-        | LoadRecord
-        | ExerciseRecord
-        | ChapterStepRecord
-        | DetailsRecord
-      )
+    | HostRecord
+    | ComponentRecord
+    | LinkRecord
+    | RaftRecord
+    | NodeRecord
+    | PodRecord
+    | ObjectRecord
+    | AppRecord
+    | TrafficRecord
+    | NeedsRecord
+    | AvailabilityRecord
+    | DowntimeRecord
+    | ConsequenceRecord
+    | ProblemRecord
+    | DecisionRecord
+    | BindingRecord
+    | PlacementRecord
+    | PreemptionRecord
+    | QueueRecord
+    | SchedulerRecord
+    | FlowRecord
+    | HopRecord
+    | MomentRecord
+    | WatchesRecord
+    | StoryRecord
+    | FlowProgressRecord
+    | StoryLineRecord
+    | WaitRecord
+    | ReconciliationRecord
+    | UsageRecord
+    | AutoscalerRecord
+    | BudgetRecord
+    | VolumeRecord
+    | SceneRecord
+    | TimerRecord
+    | QuorumRecord
+    | WaitingWritesRecord
+    | SafetyRecord
+    | TimingRecord
+    | InteriorRecord
+    | ChaosRecord
+    | FaultRecord
+    | SettingsRecord
+    | OutageRecord
+    | LoadRecord
+    | ExerciseRecord
+    | ChapterStepRecord
+    | DetailsRecord
     | null;
   t_ns: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "HostRecord".
- */
 export interface HostRecord {
+  /**
+   * @default 0
+   */
   clock_skew_ns: number;
+  /**
+   * @default false
+   */
   deleted: boolean;
+  /**
+   * @default false
+   */
   disk_damaged: boolean;
+  /**
+   * @default false
+   */
   disk_full: boolean;
+  /**
+   * @default false
+   */
   disk_lies: boolean;
+  /**
+   * @default 0
+   */
   disk_slow_ns: number;
+  /**
+   * @default false
+   */
   disk_tears: boolean;
   id: string;
   ip: string;
   name: string;
   order: number;
   role: "client" | "load-balancer" | "control-plane" | "etcd" | "worker" | "outside";
+  /**
+   * @default "host"
+   */
   type: "host";
   up: boolean;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ComponentRecord".
- */
 export interface ComponentRecord {
+  /**
+   * @default ""
+   */
   blocked: Words | string;
   host: string;
   id: string;
+  /**
+   * @default []
+   */
   ignored: string[];
+  /**
+   * @default null
+   */
   leader: boolean | null;
   name: string;
+  /**
+   * @default ""
+   */
   reason: Words | string;
+  /**
+   * @default 0
+   */
   requests: number;
+  /**
+   * @default 0
+   */
   restarts: number;
   since_ns: number;
   state: "running" | "hung" | "crashed" | "stopped";
+  /**
+   * @default "component"
+   */
   type: "component";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LinkRecord".
- */
 export interface LinkRecord {
   a: string;
   b: string;
   cut: "no" | "both" | "a-to-b" | "b-to-a";
+  /**
+   * @default 0
+   */
   drop: number;
   id: string;
+  /**
+   * @default 0
+   */
   slow_ns: number;
+  /**
+   * @default "link"
+   */
   type: "link";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RaftRecord".
- */
 export interface RaftRecord {
   applied: number;
+  /**
+   * @default {}
+   */
   ballots: {
     [k: string]: "granted" | "refused" | "waiting";
   };
+  /**
+   * @default null
+   */
   cast: CastVote | null;
   commit: number;
   component: string;
+  /**
+   * @default null
+   */
   counting: ElectionCount | null;
   first_index: number;
   id: string;
   last_index: number;
   leader: string | null;
+  /**
+   * @default []
+   */
   log: LogEntry[];
   member: string;
+  /**
+   * @default []
+   */
   peers: Peer[];
   role: "follower" | "pre-candidate" | "candidate" | "leader";
+  /**
+   * @default "voter"
+   */
   standing: "voter" | "learner" | "outside";
   term: number;
+  /**
+   * @default "raft"
+   */
   type: "raft";
   vote: string | null;
 }
 /**
  * The last vote that a member cast, and why.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CastVote".
  */
 export interface CastVote {
   candidate: string;
@@ -751,9 +943,6 @@ export interface CastVote {
 }
 /**
  * The vote count of a candidate, or of the election that the leader won. `ballots` has the votes.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ElectionCount".
  */
 export interface ElectionCount {
   needed: number;
@@ -761,20 +950,16 @@ export interface ElectionCount {
   pre: boolean;
   term: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LogEntry".
- */
 export interface LogEntry {
   index: number;
   term: number;
+  /**
+   * @default ""
+   */
   text: string;
 }
 /**
  * A leader's view of another member: their logs agree up to `match`, and the leader sends from `next` on.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Peer".
  */
 export interface Peer {
   match: number;
@@ -782,45 +967,70 @@ export interface Peer {
   next: number;
   state: "probing" | "replicating" | "snapshotting";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "NodeRecord".
- */
 export interface NodeRecord {
   cpu_milli: number;
   cpu_requested_milli: number;
   host: string;
   id: string;
+  /**
+   * @default []
+   */
   images: string[];
   lease_renewed_ns: number | null;
   memory_bytes: number;
   memory_requested_bytes: number;
   name: string;
+  /**
+   * @default ""
+   */
   os: string;
   pods: number;
   pods_max: number;
   ready: "True" | "False" | "Unknown";
   ready_since_ns: number;
+  /**
+   * @default []
+   */
   taints: string[];
+  /**
+   * @default "node"
+   */
   type: "node";
   unschedulable: boolean;
+  /**
+   * @default ""
+   */
   zone: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PodRecord".
- */
 export interface PodRecord {
-  actual: ("running" | "hung" | "stopped" | "off") | null;
+  actual: "running" | "hung" | "stopped" | "off" | null;
+  /**
+   * @default []
+   */
   containers: ContainerView[];
+  /**
+   * @default 0
+   */
   cpu_milli: number;
   created_ns: number;
+  /**
+   * @default null
+   */
   decision: string | null;
   flow: number;
   id: string;
   ip: string | null;
+  /**
+   * @default false
+   */
   lost: boolean;
+  /**
+   * @default 0
+   */
   memory_bytes: number;
+  /**
+   * @default ""
+   */
   message: string;
   name: string;
   namespace: string;
@@ -828,51 +1038,71 @@ export interface PodRecord {
   owner: string | null;
   phase: "Pending" | "Running" | "Succeeded" | "Failed" | "Unknown";
   ready: boolean;
+  /**
+   * @default 0
+   */
   restarts: number;
+  /**
+   * @default ""
+   */
   revision: string;
+  /**
+   * @default 0
+   */
   running: number;
+  /**
+   * @default ""
+   */
   scheduler: string;
   status: string;
+  /**
+   * @default ""
+   */
   tag: string;
   terminating: boolean;
+  /**
+   * @default "pod"
+   */
   type: "pod";
   uid: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ContainerView".
- */
 export interface ContainerView {
   image: string;
   name: string;
   ready: boolean;
+  /**
+   * @default ""
+   */
   reason: string;
   restarts: number;
   state: "waiting" | "running" | "terminated";
 }
 /**
  * Any other object, in one line. /api/object returns the whole object.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ObjectRecord".
  */
 export interface ObjectRecord {
+  /**
+   * @default false
+   */
   deleting: boolean;
   id: string;
   kind: string;
   name: string;
   namespace: string;
+  /**
+   * @default null
+   */
   owner: string | null;
   resource: string;
   resource_version: number;
   summary: string;
+  /**
+   * @default "object"
+   */
   type: "object";
 }
 /**
  * Requests or DNS queries of one flow that took the same way and ended alike.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TrafficRecord".
  */
 export interface TrafficRecord {
   asked: string;
@@ -888,62 +1118,89 @@ export interface TrafficRecord {
   result: Words | string;
   server: string;
   service: string;
+  /**
+   * @default "traffic"
+   */
   type: "traffic";
 }
 /**
  * The Services that some Pods call, or name in their variables, arguments or ConfigMaps.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "NeedsRecord".
  */
 export interface NeedsRecord {
   id: string;
   namespace: string;
   pods: string;
   services: string[];
+  /**
+   * @default "needs"
+   */
   type: "needs";
 }
 /**
  * A time in which a Service was not up. GET /api/story/why?subject=downtime:NUMBER tells its story.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DowntimeRecord".
  */
 export interface DowntimeRecord {
+  /**
+   * @default ""
+   */
   because: string;
+  /**
+   * @default 0
+   */
   failed: number;
   from_ns: number;
   id: string;
+  /**
+   * @default false
+   */
   is_assumed: boolean;
+  /**
+   * @default false
+   */
   is_erring: boolean;
+  /**
+   * @default false
+   */
   is_starting: boolean;
   service: string;
   state: "up" | "partly" | "down" | "failing";
+  /**
+   * @default "downtime"
+   */
   type: "downtime";
+  /**
+   * @default null
+   */
   until_ns: number | null;
 }
 /**
  * What the latest crash or outage means for the applications, in one or two sentences.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ConsequenceRecord".
  */
 export interface ConsequenceRecord {
   began_ns: number;
   hosts: string[];
+  /**
+   * @default "consequence"
+   */
   id: string;
+  /**
+   * @default null
+   */
   improvement: Improvement | null;
   text: Words;
   tone: "ok" | "wait" | "bad";
+  /**
+   * @default "consequence"
+   */
   type: "consequence";
 }
 /**
  * One change of a workload with which the same faults should do less harm.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Improvement".
  */
 export interface Improvement {
+  /**
+   * @default 0
+   */
   from_ns: number;
   label: Words | string;
   name: string;
@@ -952,13 +1209,13 @@ export interface Improvement {
   spec: {
     [k: string]: unknown;
   };
+  /**
+   * @default []
+   */
   steps: RepeatedStep[];
 }
 /**
  * A fault or repair with its arguments, or, if `fault` is empty, the drain of a node.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RepeatedStep".
  */
 export interface RepeatedStep {
   after_ns: number;
@@ -969,26 +1226,35 @@ export interface RepeatedStep {
 }
 /**
  * Services that do not work now for the same cause; or a node, or the Pods of one workload.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ProblemRecord".
  */
 export interface ProblemRecord {
+  /**
+   * @default "service"
+   */
   about: "service" | "node" | "workload";
   address: string;
+  /**
+   * @default ""
+   */
   downtime: string;
   id: string;
+  /**
+   * @default false
+   */
   is_outage: boolean;
+  /**
+   * @default false
+   */
   needs_edit: boolean;
   text: Words;
   title: Words;
+  /**
+   * @default "problem"
+   */
   type: "problem";
 }
 /**
  * A decision of a scheduler in the cluster.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DecisionRecord".
  */
 export interface DecisionRecord {
   all_nodes: number;
@@ -1021,46 +1287,56 @@ export interface DecisionRecord {
   tied: string[];
   ties: number;
   time_ns: number;
+  /**
+   * @default "decision"
+   */
   type: "decision";
   victims: string[];
   way_in: WayInView | null;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ConstraintView".
- */
 export interface ConstraintView {
   field: "nodeSelector" | "required" | "preferred" | "toleration" | "devices";
   text: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Filter".
- */
 export interface Filter {
   plugin: string;
+  /**
+   * @default false
+   */
   skipped: boolean;
 }
 /**
  * A node in a decision. Scores are in the order of the decision's scorers, those that skipped left out.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "NodeVerdictView".
  */
 export interface NodeVerdictView {
   node: string;
+  /**
+   * @default []
+   */
   normalized: number[];
+  /**
+   * @default []
+   */
   raw: number[];
+  /**
+   * @default null
+   */
   refusal: number | null;
+  /**
+   * @default []
+   */
   remedies: number[];
+  /**
+   * @default null
+   */
   total: number | null;
+  /**
+   * @default []
+   */
   weighted: number[];
 }
 /**
  * The Pods that are evicted for another, and where.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PreemptionView".
  */
 export interface PreemptionView {
   budget_violations: number;
@@ -1071,9 +1347,6 @@ export interface PreemptionView {
 }
 /**
  * Another node where preemption would have worked, and the criterion by which it lost.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CandidateView".
  */
 export interface CandidateView {
   budget_violations: number;
@@ -1081,32 +1354,33 @@ export interface CandidateView {
   victims: VictimView[];
   why_not: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "VictimView".
- */
 export interface VictimView {
   pod: string;
   priority: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RefusalView".
- */
 export interface RefusalView {
   code: "Unschedulable" | "UnschedulableAndUnresolvable" | "Error";
+  /**
+   * @default false
+   */
   in_advance: boolean;
+  /**
+   * @default 0
+   */
   nodes: number;
   plugin: string;
+  /**
+   * @default []
+   */
   reasons: string[];
 }
 /**
  * One change that would satisfy a plugin.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RemedyView".
  */
 export interface RemedyView {
+  /**
+   * @default {}
+   */
   arguments: {
     [k: string]: string | number;
   };
@@ -1114,20 +1388,16 @@ export interface RemedyView {
   plugin: string;
   text: Words | string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ScorerView".
- */
 export interface ScorerView {
   plugin: string;
+  /**
+   * @default false
+   */
   skipped: boolean;
   weight: number;
 }
 /**
  * The smallest change that would make the Pod fit.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "WayInView".
  */
 export interface WayInView {
   node: string;
@@ -1136,12 +1406,15 @@ export interface WayInView {
 }
 /**
  * The binding of a decision, up to now.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BindingRecord".
  */
 export interface BindingRecord {
+  /**
+   * @default null
+   */
   answered: number | null;
+  /**
+   * @default null
+   */
   answered_ns: number | null;
   decision: string;
   id: string;
@@ -1149,16 +1422,22 @@ export interface BindingRecord {
   node: string;
   pod: string;
   requested_ns: number;
+  /**
+   * @default null
+   */
   revision: number | null;
   state: "requested" | "bound" | "failed";
+  /**
+   * @default null
+   */
   stored_ns: number | null;
+  /**
+   * @default "binding"
+   */
   type: "binding";
 }
 /**
  * The steps between a Pod's decision and its binding, if plugins of its profile have something to do there.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PlacementRecord".
  */
 export interface PlacementRecord {
   decision: string;
@@ -1167,13 +1446,13 @@ export interface PlacementRecord {
   phases: Phase[];
   pod: string;
   state: "reserved" | "waiting" | "preparing" | "binding" | "bound" | "given-back";
+  /**
+   * @default "placement"
+   */
   type: "placement";
 }
 /**
  * One step between a decision and its binding, or back.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Phase".
  */
 export interface Phase {
   began_ns: number;
@@ -1182,21 +1461,17 @@ export interface Phase {
   plugin: string;
   point: "Reserve" | "Permit" | "WaitOnPermit" | "PreBind" | "PostBind" | "Unreserve";
   reasons: string[];
+  /**
+   * @default []
+   */
   waits: PermitWait[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PermitWait".
- */
 export interface PermitWait {
   plugin: string;
   until_ns: number;
 }
 /**
  * Pods being evicted from a node for another Pod.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PreemptionRecord".
  */
 export interface PreemptionRecord {
   began_ns: number;
@@ -1208,52 +1483,58 @@ export interface PreemptionRecord {
   pod: string;
   reason: string;
   state: "begun" | "done" | "failed";
+  /**
+   * @default "preemption"
+   */
   type: "preemption";
   victims: string[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "QueueRecord".
- */
 export interface QueueRecord {
   active: WaitingPod[];
   backoff: WaitingPod[];
   component: string;
   counts: number[];
   id: string;
+  /**
+   * @default null
+   */
   in_hand: WaitingPod | null;
+  /**
+   * @default []
+   */
   nominated: NominatedPod[];
+  /**
+   * @default []
+   */
   permits: PermitPod[];
+  /**
+   * @default "queue"
+   */
   type: "queue";
   unschedulable: WaitingPod[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "WaitingPod".
- */
 export interface WaitingPod {
   attempts: number;
   due_ns: number;
   pod: string;
   priority: number;
+  /**
+   * @default []
+   */
   refused_by: string[];
   since_ns: number;
   uid: string;
+  /**
+   * @default ""
+   */
   woken_by: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "NominatedPod".
- */
 export interface NominatedPod {
   node: string;
   pod: string;
 }
 /**
  * A Pod that has its node and waits until plugins permit its binding.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PermitPod".
  */
 export interface PermitPod {
   node: string;
@@ -1264,9 +1545,6 @@ export interface PermitPod {
 }
 /**
  * One scheduler process. `profile`, `points`: of the first of its profiles.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SchedulerRecord".
  */
 export interface SchedulerRecord {
   component: string;
@@ -1274,31 +1552,26 @@ export interface SchedulerRecord {
   id: string;
   points: Point[];
   profile: string;
+  /**
+   * @default []
+   */
   profiles: ProfileView[];
+  /**
+   * @default "scheduler"
+   */
   type: "scheduler";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Hints".
- */
 export interface Hints {
   events: string[];
   plugin: string;
 }
 /**
  * An extension point of the cycle and the plugins that are called there, in order.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Point".
  */
 export interface Point {
   plugins: string[];
   point: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ProfileView".
- */
 export interface ProfileView {
   name: string;
   points: Point[];
@@ -1306,11 +1579,10 @@ export interface ProfileView {
     [k: string]: number;
   };
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FlowRecord".
- */
 export interface FlowRecord {
+  /**
+   * @default {}
+   */
   arguments: {
     [k: string]: string | number;
   };
@@ -1323,17 +1595,23 @@ export interface FlowRecord {
   steps: number;
   subject: string;
   title: string;
+  /**
+   * @default "flow"
+   */
   type: "flow";
+  /**
+   * @default ""
+   */
   what: string;
 }
 /**
  * The messages of one kind between two roles, in one flow. A role is "kubectl", a component of the control plane
  * without its host ("etcd"), or one of a worker with its host ("worker-1/kubelet").
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "HopRecord".
  */
 export interface HopRecord {
+  /**
+   * @default ""
+   */
   controller: Words | string;
   count: number;
   event: number;
@@ -1345,22 +1623,31 @@ export interface HopRecord {
   protocol: "api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp";
   source: string;
   target: string;
+  /**
+   * @default "hop"
+   */
   type: "hop";
 }
 /**
  * One thing that has happened at `time_ns`. A page that plays it takes `ms` from `from_ns` to `to_ns`. These spans
  * do not overlap, so that the instant on the screen decides what is drawn.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "MomentRecord".
  */
 export interface MomentRecord {
+  /**
+   * @default 0
+   */
   cpu_milli: number;
   event: number;
   flow: number;
   from_ns: number;
   id: string;
+  /**
+   * @default false
+   */
   is_last: boolean;
+  /**
+   * @default false
+   */
   is_lost: boolean;
   kind:
     | "fault"
@@ -1379,51 +1666,87 @@ export interface MomentRecord {
     | "sandbox"
     | "image"
     | "container";
+  /**
+   * @default ""
+   */
   label: Words | string;
+  /**
+   * @default 0
+   */
   memory_bytes: number;
   ms: number;
+  /**
+   * @default ""
+   */
   node: string;
+  /**
+   * @default []
+   */
   nodes: NodeResult[];
+  /**
+   * @default ""
+   */
   pod: string;
+  /**
+   * @default "api"
+   */
   protocol: "api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp";
+  /**
+   * @default ""
+   */
   sentence: Words | string;
+  /**
+   * @default ""
+   */
   source: string;
+  /**
+   * @default ""
+   */
   subject: string;
+  /**
+   * @default ""
+   */
   target: string;
   time_ns: number;
   to_ns: number;
+  /**
+   * @default "plain"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+  /**
+   * @default "moment"
+   */
   type: "moment";
 }
 /**
  * What a moment of a scheduling decision says about one node.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "NodeResult".
  */
 export interface NodeResult {
   node: string;
+  /**
+   * @default 0
+   */
   points: number;
+  /**
+   * @default ""
+   */
   text: Words | string;
 }
 /**
  * The watches that a role has open.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "WatchesRecord".
  */
 export interface WatchesRecord {
   count: number;
   id: string;
   role: string;
+  /**
+   * @default "watches"
+   */
   type: "watches";
 }
 /**
  * What one action or fault has led to so far, in at most eight steps.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StoryRecord".
  */
 export interface StoryRecord {
   explains: string[];
@@ -1432,18 +1755,24 @@ export interface StoryRecord {
   state: "running" | "blocked" | "done";
   steps: StepView[];
   title: Words | string;
+  /**
+   * @default "narrative"
+   */
   type: "narrative";
 }
 /**
  * One step of a story. It is shown from `from_ns` until the next one begins, and its animation ends at `to_ns`.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StepView".
  */
 export interface StepView {
   about: string[];
+  /**
+   * @default []
+   */
   actors: ("kubectl" | "etcd" | "kube-scheduler" | "kube-controller-manager" | "kubelet" | "kube-proxy")[];
   background: Words | string;
+  /**
+   * @default null
+   */
   decision: Reconciliation | null;
   from_ns: number;
   sentence: Words | string;
@@ -1451,13 +1780,13 @@ export interface StepView {
   title: Words | string;
   to_ns: number | null;
   tone: "plain" | "ok" | "wait" | "bad";
+  /**
+   * @default ""
+   */
   topic: "" | "replicas" | "load" | "budget";
 }
 /**
  * A controller's decision in three short phrases.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Reconciliation".
  */
 export interface Reconciliation {
   controller: Words | string;
@@ -1467,45 +1796,63 @@ export interface Reconciliation {
 }
 /**
  * Tells the page that a flow has new causal facts, so that answers about them may have changed.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FlowProgressRecord".
  */
 export interface FlowProgressRecord {
   address: string;
   facts: number;
   flow: number;
   id: string;
+  /**
+   * @default "progress"
+   */
   type: "progress";
 }
 /**
  * The latest line of a flow. Only recordings of earlier releases have these.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StoryLineRecord".
  */
 export interface StoryLineRecord {
   flow: number;
   id: string;
   latest: StoryLine;
   steps: number;
+  /**
+   * @default "story"
+   */
   type: "story";
 }
 /**
  * Who did what. It took from `start_ns` to `end_ns`.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StoryLine".
  */
 export interface StoryLine {
   actor: Words | string;
+  /**
+   * @default ""
+   */
   address: string;
+  /**
+   * @default 0
+   */
   after: number;
+  /**
+   * @default ""
+   */
   detail: string;
   end_ns: number;
+  /**
+   * @default 0
+   */
   event: number;
+  /**
+   * @default 0
+   */
   flow: number;
+  /**
+   * @default false
+   */
   running: boolean;
+  /**
+   * @default ""
+   */
   setting: Words | string;
   start_ns: number;
   text: Words | string;
@@ -1514,9 +1861,6 @@ export interface StoryLine {
 }
 /**
  * A timer that runs for a node or a Pod. Unless something changes, `kind` happens at `due_ns`.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "WaitRecord".
  */
 export interface WaitRecord {
   address: string;
@@ -1525,37 +1869,40 @@ export interface WaitRecord {
   id: string;
   kind: "not-ready" | "eviction" | "collection" | "restart";
   setting: Words | string;
+  /**
+   * @default "wait"
+   */
   type: "wait";
 }
 /**
  * What a controller has last decided about a thing, for as long as it stands behind that.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ReconciliationRecord".
  */
 export interface ReconciliationRecord {
   decision: Reconciliation;
   id: string;
+  /**
+   * @default "reconciliation"
+   */
   type: "reconciliation";
 }
 /**
  * What the containers of a Pod really use together.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "UsageRecord".
  */
 export interface UsageRecord {
   cpu: ResourceUse | null;
   id: string;
+  /**
+   * @default false
+   */
   is_killed: boolean;
   memory: ResourceUse;
+  /**
+   * @default "usage"
+   */
   type: "usage";
 }
 /**
  * CPU in thousandths of a core, or memory in MiB. A request or a limit of 0 is not set.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ResourceUse".
  */
 export interface ResourceUse {
   limit: number;
@@ -1564,9 +1911,6 @@ export interface ResourceUse {
 }
 /**
  * A PodDisruptionBudget.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BudgetRecord".
  */
 export interface BudgetRecord {
   address: string;
@@ -1577,107 +1921,184 @@ export interface BudgetRecord {
   needed: number;
   pods: string[];
   refused: string[];
+  /**
+   * @default "budget"
+   */
   type: "budget";
 }
 /**
  * Where the volume of a claim is. The claim itself has an `AppRecord`.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "VolumeRecord".
  */
 export interface VolumeRecord {
   attached: string[];
   attaching: string[];
   id: string;
   places: string[];
+  /**
+   * @default "volume"
+   */
   type: "volume";
 }
 /**
  * The scene that is being played.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SceneRecord".
  */
 export interface SceneRecord {
+  /**
+   * @default "scene"
+   */
   id: "scene";
+  /**
+   * @default false
+   */
   interrupted: boolean;
+  /**
+   * @default false
+   */
   presented: boolean;
+  /**
+   * @default null
+   */
   reason: Words | null;
   say: Words | null;
   scene: string;
+  /**
+   * @default null
+   */
   show: SceneFocus | null;
   state: "playing" | "done" | "failed";
   step: number;
   steps: number;
+  /**
+   * @default []
+   */
   terminals: SceneTerminal[];
   title: Words;
+  /**
+   * @default "scene"
+   */
   type: "scene";
+  /**
+   * @default false
+   */
   waits: boolean;
 }
 /**
  * What the page opens and highlights for a step of a scene. Names are as in the page's address.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SceneFocus".
  */
 export interface SceneFocus {
+  /**
+   * @default null
+   */
   figure: Figure | null;
+  /**
+   * @default []
+   */
   file: FileLine[];
+  /**
+   * @default []
+   */
   marks: string[];
+  /**
+   * @default ""
+   */
   open: string;
+  /**
+   * @default 0
+   */
   since_ns: number;
+  /**
+   * @default ""
+   */
   view: string;
 }
 /**
  * GET /api/picture
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Figure".
  */
 export interface Figure {
+  /**
+   * @default false
+   */
   across: boolean;
   panels: Panel[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Panel".
- */
 export interface Panel {
   body: Graph | Lanes | Bars | Grid | Plot | Listing;
+  /**
+   * @default ""
+   */
   title: Words | string;
 }
 /**
  * Things in columns, from left to right; on a phone from top to bottom. Arrows join neighbouring columns, or
  * neighbours in one column; longer ones go around what is in between.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Graph".
  */
 export interface Graph {
+  /**
+   * @default []
+   */
   arrows: Arrow[];
   columns: (Box | Border)[][];
+  /**
+   * @default "graph"
+   */
   form: "graph";
 }
 /**
  * One thing. A box with the same `id` in the next figure moves to its new place, and is marked if it differs.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Box".
  */
 export interface Box {
+  /**
+   * @default false
+   */
   added: boolean;
+  /**
+   * @default ""
+   */
   address: string;
+  /**
+   * @default []
+   */
   chips: Line[];
+  /**
+   * @default false
+   */
   faint: boolean;
   id: string;
+  /**
+   * @default ""
+   */
   kind: Words | string;
+  /**
+   * @default []
+   */
   lines: Line[];
+  /**
+   * @default false
+   */
   missing: boolean;
+  /**
+   * @default false
+   */
   removed: boolean;
+  /**
+   * @default false
+   */
   round: boolean;
+  /**
+   * @default null
+   */
   share: number | null;
+  /**
+   * @default 1
+   */
   stack: number;
+  /**
+   * @default ""
+   */
   state: Words | string;
+  /**
+   * @default ""
+   */
   symbol:
     | ""
     | "person"
@@ -1706,118 +2127,172 @@ export interface Box {
     | "registry"
     | "cloud-controller-manager";
   title: Words | string;
+  /**
+   * @default "plain"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+  /**
+   * @default "box"
+   */
   type: "box";
 }
 /**
  * A border around things: a node, a zone, a policy.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Border".
  */
 export interface Border {
+  /**
+   * @default ""
+   */
   address: string;
+  /**
+   * @default false
+   */
   dashed: boolean;
+  /**
+   * @default false
+   */
   faint: boolean;
   id: string;
   items: (Box | Border)[];
+  /**
+   * @default ""
+   */
   note: Words | string;
+  /**
+   * @default 1
+   */
   per_row: number;
+  /**
+   * @default ""
+   */
   state: Words | string;
   title: Words | string;
+  /**
+   * @default "plain"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+  /**
+   * @default "border"
+   */
   type: "border";
 }
 /**
  * Messages between a few parties, one below the other. An arrow to its own source is a note on that lane.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Lanes".
  */
 export interface Lanes {
   arrows: Arrow[];
+  /**
+   * @default "lanes"
+   */
   form: "lanes";
   lanes: Box[];
 }
 /**
  * A table of signs and bars.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Grid".
  */
 export interface Grid {
+  /**
+   * @default "grid"
+   */
   form: "grid";
   heads: (Words | string)[];
   rows: GridRow[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "GridRow".
- */
 export interface GridRow {
   cells: Cell[];
+  /**
+   * @default false
+   */
   faint: boolean;
+  /**
+   * @default "plain"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Cell".
- */
 export interface Cell {
+  /**
+   * @default false
+   */
   mono: boolean;
+  /**
+   * @default null
+   */
   share: number | null;
+  /**
+   * @default ""
+   */
   text: Words | string;
+  /**
+   * @default "plain"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
 }
 /**
  * Values over time, from 0 to `high`. `levels` are horizontal lines, `moments` vertical ones.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Plot".
  */
 export interface Plot {
   curves: Curve[];
   end: number;
+  /**
+   * @default "plot"
+   */
   form: "plot";
   high: number;
+  /**
+   * @default []
+   */
   levels: Pin[];
+  /**
+   * @default []
+   */
   moments: Pin[];
+  /**
+   * @default []
+   */
   periods: Stretch[];
   start: number;
+  /**
+   * @default []
+   */
   ticks: Pin[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Curve".
- */
 export interface Curve {
   name: Words | string;
   points: number[][];
+  /**
+   * @default false
+   */
   steps: boolean;
+  /**
+   * @default "blue"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
 }
 /**
  * A command with its output, or a part of a file. `marked`: the words that matter.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Listing".
  */
 export interface Listing {
+  /**
+   * @default ""
+   */
   command: string;
+  /**
+   * @default "listing"
+   */
   form: "listing";
   lines: Line[];
+  /**
+   * @default []
+   */
   marked: string[];
 }
 /**
  * A line of a cluster's file. `things`: the ids of the boxes that it has created.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FileLine".
  */
 export interface FileLine {
   chosen: boolean;
@@ -1826,9 +2301,6 @@ export interface FileLine {
 }
 /**
  * A line that the scene has typed in a terminal, with its output so far.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SceneTerminal".
  */
 export interface SceneTerminal {
   busy: boolean;
@@ -1841,9 +2313,6 @@ export interface SceneTerminal {
  *
  * While heartbeats arrive, the timer restarts at least every `beat_ns` after `started_ns`; no new version is sent for
  * that. None: it has not restarted since.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TimerRecord".
  */
 export interface TimerRecord {
   beat_ns: number | null;
@@ -1851,6 +2320,9 @@ export interface TimerRecord {
   id: string;
   started_ns: number;
   timeout_ns: number;
+  /**
+   * @default "timer"
+   */
   type: "timer";
 }
 /**
@@ -1858,26 +2330,29 @@ export interface TimerRecord {
  *
  * held: the leader reaches a majority; shaken: it does not, and will step down; open: no leader, but one can be
  * elected; lost: none can be elected.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "QuorumRecord".
  */
 export interface QuorumRecord {
+  /**
+   * @default "quorum"
+   */
   id: "quorum";
   leader: string | null;
   needed: number;
   say: Words;
   state: "held" | "shaken" | "open" | "lost";
   together: number;
+  /**
+   * @default "quorum"
+   */
   type: "quorum";
+  /**
+   * @default []
+   */
   unstarted: string[];
   voters: Voter[];
 }
 /**
  * One member, and whether it could be elected now.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Voter".
  */
 export interface Voter {
   can_win: boolean;
@@ -1889,55 +2364,67 @@ export interface Voter {
 }
 /**
  * Writes that etcd has not answered for a while, also the renewals of Leases.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "WaitingWritesRecord".
  */
 export interface WaitingWritesRecord {
   count: number;
+  /**
+   * @default "waiting-writes"
+   */
   id: "waiting-writes";
+  /**
+   * @default "waiting-writes"
+   */
   type: "waiting-writes";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SafetyRecord".
- */
 export interface SafetyRecord {
+  /**
+   * @default "safety"
+   */
   id: "safety";
   lamps: SafetyProperty[];
   since_ns: number;
   told_ns: number;
+  /**
+   * @default "safety"
+   */
   type: "safety";
 }
 /**
  * One of Raft's safety properties, checked on the trace.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SafetyProperty".
  */
 export interface SafetyProperty {
+  /**
+   * @default null
+   */
   broken_ns: number | null;
   checks: number;
+  /**
+   * @default null
+   */
   event: number | null;
+  /**
+   * @default null
+   */
   example: Words | null;
   property: "ElectionSafety" | "LeaderAppendOnly" | "LogMatching" | "LeaderCompleteness" | "StateMachineSafety";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TimingRecord".
- */
 export interface TimingRecord {
+  /**
+   * @default "timing"
+   */
   id: "timing";
   members: MemberTiming[];
+  /**
+   * @default []
+   */
   problems: TimingProblem[];
   round_trip_ns: number;
   sync_ns: number;
+  /**
+   * @default "timing"
+   */
   type: "timing";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "MemberTiming".
- */
 export interface MemberTiming {
   election_ns: number;
   heartbeat_ns: number;
@@ -1945,19 +2432,12 @@ export interface MemberTiming {
 }
 /**
  * An unstable setting.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TimingProblem".
  */
 export interface TimingProblem {
   code: string;
   refused: boolean;
   say: Words;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "InteriorRecord".
- */
 export interface InteriorRecord {
   id: string;
   of: string;
@@ -1993,28 +2473,58 @@ export interface InteriorRecord {
     | CloudMachinePart
     | CloudBalancerPart
     | CloudRoutePart;
+  /**
+   * @default "interior"
+   */
   type: "interior";
 }
 /**
  * A request in an API server: the verdict of each stage, then the answer. Heartbeats are only counted.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RequestPart".
  */
 export interface RequestPart {
+  /**
+   * @default ""
+   */
   audit_level: string;
+  /**
+   * @default false
+   */
   by_cluster: boolean;
+  /**
+   * @default null
+   */
   code: number | null;
+  /**
+   * @default null
+   */
   decided_ns: number | null;
+  /**
+   * @default null
+   */
   ended_ns: number | null;
   event: number;
+  /**
+   * @default 0
+   */
   handshake: number;
+  /**
+   * @default "request"
+   */
   kind: "request";
   name: string;
   namespace: string;
+  /**
+   * @default ""
+   */
   reason: string;
+  /**
+   * @default null
+   */
   refusal: Judgement | null;
   resource: string;
+  /**
+   * @default []
+   */
   stages: StageVerdict[];
   started_ns: number;
   user: string;
@@ -2022,20 +2532,19 @@ export interface RequestPart {
 }
 /**
  * Whether RBAC allows something, and why or why not.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Judgement".
  */
 export interface Judgement {
   allowed: boolean;
   checked: RuleCheck[];
+  /**
+   * @default []
+   */
   roles: string[];
+  /**
+   * @default ""
+   */
   rule: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StageVerdict".
- */
 export interface StageVerdict {
   reason: Words | string;
   stage: string;
@@ -2043,11 +2552,11 @@ export interface StageVerdict {
 }
 /**
  * A kind in an API server's watch cache, and its watchers.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "WatchCachePart".
  */
 export interface WatchCachePart {
+  /**
+   * @default "watch-cache"
+   */
   kind: "watch-cache";
   objects: number;
   resource: string;
@@ -2056,11 +2565,11 @@ export interface WatchCachePart {
 }
 /**
  * A priority level in which requests wait, or whose limit has rejected some.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PriorityLevelPart".
  */
 export interface PriorityLevelPart {
+  /**
+   * @default "priority-level"
+   */
   kind: "priority-level";
   limit: number;
   name: string;
@@ -2068,44 +2577,42 @@ export interface PriorityLevelPart {
   seats: number;
   waiting: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StorePart".
- */
 export interface StorePart {
+  /**
+   * @default []
+   */
   alarms: AlarmView[];
   compacted: number;
   keys: number;
+  /**
+   * @default "store"
+   */
   kind: "store";
   revision: number;
 }
 /**
  * The keys of one kind in an etcd member's store.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "KeysPart".
  */
 export interface KeysPart {
   counts: {
     [k: string]: number;
   };
+  /**
+   * @default "keys"
+   */
   kind: "keys";
   prefix: string;
 }
 /**
  * The last writes that a member applied, newest first, without heartbeats.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "WritesPart".
  */
 export interface WritesPart {
+  /**
+   * @default "writes"
+   */
   kind: "writes";
   writes: WriteView[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "WriteView".
- */
 export interface WriteView {
   change: "create" | "update" | "delete";
   event: number;
@@ -2113,28 +2620,19 @@ export interface WriteView {
   revision: number;
   t_ns: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "EtcdClientsPart".
- */
 export interface EtcdClientsPart {
+  /**
+   * @default "etcd-clients"
+   */
   kind: "etcd-clients";
   leases: LeaseView[];
   watches: EtcdWatchView[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LeaseView".
- */
 export interface LeaseView {
   granted_ns: number;
   lease: string;
   ttl_s: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "EtcdWatchView".
- */
 export interface EtcdWatchView {
   key: string;
   open_ns: number;
@@ -2142,15 +2640,21 @@ export interface EtcdWatchView {
 }
 /**
  * One control loop: its queue, the keys that its workers process, and its last reconciliations.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ControllerPart".
  */
 export interface ControllerPart {
+  /**
+   * @default 0
+   */
   acted: number;
   acts: ReconciledView[];
   failed: number;
+  /**
+   * @default ""
+   */
   failure: string;
+  /**
+   * @default "controller"
+   */
   kind: "controller";
   last_key: string;
   last_ns: number;
@@ -2159,10 +2663,6 @@ export interface ControllerPart {
   waiting: number;
   working: string[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ReconciledView".
- */
 export interface ReconciledView {
   acted: number;
   actions: (Words | string)[];
@@ -2175,22 +2675,21 @@ export interface ReconciledView {
 }
 /**
  * A Pod in its kubelet.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PodWorkerPart".
  */
 export interface PodWorkerPart {
+  /**
+   * @default "pod-worker"
+   */
   kind: "pod-worker";
   pod: string;
+  /**
+   * @default []
+   */
   probes: ProbeView[];
   since_ns: number;
   state: string;
   uid: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ProbeView".
- */
 export interface ProbeView {
   container: string;
   output: string;
@@ -2200,15 +2699,24 @@ export interface ProbeView {
 }
 /**
  * A Pod's sandbox with its containers, in the container runtime.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SandboxPart".
  */
 export interface SandboxPart {
+  /**
+   * @default []
+   */
   containers: RuntimeContainer[];
+  /**
+   * @default ""
+   */
   handler: string;
   ip: string;
+  /**
+   * @default "sandbox"
+   */
   kind: "sandbox";
+  /**
+   * @default null
+   */
   network_ns: number | null;
   pod: string;
   sandbox: string;
@@ -2216,31 +2724,42 @@ export interface SandboxPart {
   state: string;
   uid: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RuntimeContainer".
- */
 export interface RuntimeContainer {
   attempt: number;
+  /**
+   * @default 0
+   */
   exit_code: number;
   id: string;
+  /**
+   * @default []
+   */
   ignored: string[];
   image: string;
   name: string;
+  /**
+   * @default ""
+   */
   reason: string;
+  /**
+   * @default null
+   */
   setup: SetupView | null;
   since_ns: number;
   state: string;
 }
 /**
  * The rights and the volumes with which the runtime has started a container.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SetupView".
  */
 export interface SetupView {
   added: string[];
+  /**
+   * @default ""
+   */
   cpus: string;
+  /**
+   * @default false
+   */
   cpus_of_pod: boolean;
   dropped: string[];
   gid: number;
@@ -2248,28 +2767,26 @@ export interface SetupView {
   mounts: {
     [k: string]: boolean;
   };
+  /**
+   * @default ""
+   */
   note: Words | string;
   privileged: boolean;
   read_only: boolean;
   seccomp: boolean;
   uid: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ImagePart".
- */
 export interface ImagePart {
   duration_ns: number;
   image: string;
+  /**
+   * @default "image"
+   */
   kind: "image";
   layers: LayerView[];
   pulled_ns: number;
   size_bytes: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LayerView".
- */
 export interface LayerView {
   digest: string;
   fetched: boolean;
@@ -2277,48 +2794,52 @@ export interface LayerView {
 }
 /**
  * The rules of a kube-proxy for one port of a Service.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ServiceRulesPart".
  */
 export interface ServiceRulesPart {
+  /**
+   * @default 0
+   */
   affinity_s: number;
   chain: string;
   changed_ns: number;
   count: number;
   destinations: string[];
   endpoints: EndpointView[];
+  /**
+   * @default "service-rules"
+   */
   kind: "service-rules";
   node_port: number;
   service: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "EndpointView".
- */
 export interface EndpointView {
   endpoint: string;
   node: string;
   probability: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ProxyPart".
- */
 export interface ProxyPart {
   chains: number;
+  /**
+   * @default []
+   */
   costs: LookupCost[];
+  /**
+   * @default "proxy"
+   */
   kind: "proxy";
+  /**
+   * @default "iptables"
+   */
   mode: string;
   rules: number;
+  /**
+   * @default []
+   */
   services: number[];
   synced_ns: number;
 }
 /**
  * The steps in which a kernel finds the rules of the last Service.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LookupCost".
  */
 export interface LookupCost {
   mode: string;
@@ -2326,16 +2847,19 @@ export interface LookupCost {
 }
 /**
  * Details of a Pod that are not in its record.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PodDetailPart".
  */
 export interface PodDetailPart {
   conditions: {
     [k: string]: string;
   };
   grace_s: number;
+  /**
+   * @default "pod-detail"
+   */
   kind: "pod-detail";
+  /**
+   * @default {}
+   */
   limits: {
     [k: string]: string;
   };
@@ -2349,15 +2873,14 @@ export interface PodDetailPart {
   };
   restart_policy: string;
   service_account: string;
+  /**
+   * @default {}
+   */
   uses: {
     [k: string]: string;
   };
   volumes: VolumeView[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ProbeSpec".
- */
 export interface ProbeSpec {
   container: string;
   failures: number;
@@ -2365,36 +2888,37 @@ export interface ProbeSpec {
   period_s: number;
   probe: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "VolumeView".
- */
 export interface VolumeView {
   mounts: string[];
   name: string;
   source: string;
+  /**
+   * @default ""
+   */
   state: "" | "staged" | "published";
 }
 /**
  * One of a component's last TLS handshakes.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "HandshakePart".
  */
 export interface HandshakePart {
   client: string;
+  /**
+   * @default 0
+   */
   event: number;
+  /**
+   * @default "handshake"
+   */
   kind: "handshake";
   messages: HandshakeStep[];
   refused: string;
+  /**
+   * @default ""
+   */
   server: string;
   t_ns: number;
   version: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "HandshakeStep".
- */
 export interface HandshakeStep {
   fields: string[];
   name: string;
@@ -2402,12 +2926,12 @@ export interface HandshakeStep {
 }
 /**
  * What a kubelet was asked for at one path: metrics, or a container's log.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "KubeletAnswerPart".
  */
 export interface KubeletAnswerPart {
   count: number;
+  /**
+   * @default "kubelet-answer"
+   */
   kind: "kubelet-answer";
   lines: number;
   path: string;
@@ -2415,13 +2939,13 @@ export interface KubeletAnswerPart {
 }
 /**
  * The certificate that a kubelet shows to the API.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ClientCertificatePart".
  */
 export interface ClientCertificatePart {
   expires_ns: number;
   groups: string[];
+  /**
+   * @default "client-certificate"
+   */
   kind: "client-certificate";
   renewed_ns: number | null;
   server: string;
@@ -2429,64 +2953,61 @@ export interface ClientCertificatePart {
 }
 /**
  * The devices that plugins and DRA drivers offer to a kubelet.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DevicesPart".
  */
 export interface DevicesPart {
   count: number;
   devices: DeviceView[];
+  /**
+   * @default "devices"
+   */
   kind: "devices";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DeviceView".
- */
 export interface DeviceView {
+  /**
+   * @default false
+   */
   dra: boolean;
   healthy: boolean;
   name: string;
   resource: string;
   uid: string;
+  /**
+   * @default false
+   */
   unknown: boolean;
 }
 /**
  * What NetworkPolicies last decided about a Pod's connections: drops first, then the newest.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PolicyDecisionsPart".
  */
 export interface PolicyDecisionsPart {
   decisions: PolicyDecisionView[];
+  /**
+   * @default "policy-decisions"
+   */
   kind: "policy-decisions";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PolicyDecisionView".
- */
 export interface PolicyDecisionView {
   allowed: boolean;
   destination: string;
   direction: string;
   other: string;
+  /**
+   * @default []
+   */
   policies: string[];
   reason: Words | string;
   t_ns: number;
 }
 /**
  * All control loops of a process, also those that have had nothing to do.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LoopsPart".
  */
 export interface LoopsPart {
+  /**
+   * @default "loops"
+   */
   kind: "loops";
   loops: LoopView[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LoopView".
- */
 export interface LoopView {
   compares: Words | string;
   name: string;
@@ -2494,19 +3015,15 @@ export interface LoopView {
 }
 /**
  * The zones as the node lifecycle controller judges them.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ZonesPart".
  */
 export interface ZonesPart {
   controller: string;
+  /**
+   * @default "zones"
+   */
   kind: "zones";
   zones: ZoneView[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ZoneView".
- */
 export interface ZoneView {
   eviction_period_ns: number;
   name: string;
@@ -2516,18 +3033,14 @@ export interface ZoneView {
 }
 /**
  * The last questions that a CoreDNS has answered, newest first. A repeated question is listed once.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "NamesPart".
  */
 export interface NamesPart {
+  /**
+   * @default "names"
+   */
   kind: "names";
   names: NameView[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "NameView".
- */
 export interface NameView {
   client: string;
   code: string;
@@ -2539,20 +3052,16 @@ export interface NameView {
 }
 /**
  * Where a dashboard listens, and its last pages, newest first.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DashboardPart".
  */
 export interface DashboardPart {
+  /**
+   * @default "dashboard"
+   */
   kind: "dashboard";
   pages: DashboardPageView[];
   port: number;
   secure: boolean;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DashboardPageView".
- */
 export interface DashboardPageView {
   client: string;
   code: number;
@@ -2566,18 +3075,14 @@ export interface DashboardPageView {
 }
 /**
  * The targets of a Prometheus, by job.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TargetsPart".
  */
 export interface TargetsPart {
   jobs: ScrapeJobView[];
+  /**
+   * @default "targets"
+   */
   kind: "targets";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ScrapeJobView".
- */
 export interface ScrapeJobView {
   count: number;
   errors: {
@@ -2588,18 +3093,14 @@ export interface ScrapeJobView {
 }
 /**
  * The last notifications of an Alertmanager, newest first.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "NotificationsPart".
  */
 export interface NotificationsPart {
+  /**
+   * @default "notifications"
+   */
   kind: "notifications";
   notifications: NotificationView[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "NotificationView".
- */
 export interface NotificationView {
   names: string[];
   receiver: string;
@@ -2609,56 +3110,54 @@ export interface NotificationView {
 }
 /**
  * Whether it runs is in its `HostRecord`.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CloudMachinePart".
  */
 export interface CloudMachinePart {
   external_ip: string;
   ip: string;
+  /**
+   * @default "cloud-machine"
+   */
   kind: "cloud-machine";
   machine_type: string;
   name: string;
   zone: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CloudBalancerPart".
- */
 export interface CloudBalancerPart {
   ips: string[];
+  /**
+   * @default "cloud-balancer"
+   */
   kind: "cloud-balancer";
   nodes: string[];
   ports: number[];
   service: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CloudRoutePart".
- */
 export interface CloudRoutePart {
   cidr: string;
+  /**
+   * @default "cloud-route"
+   */
   kind: "cloud-route";
   node: string;
 }
 /**
  * Random faults, drawn from a seed, until chaos is stopped.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ChaosRecord".
  */
 export interface ChaosRecord {
   faults: number;
+  /**
+   * @default "chaos"
+   */
   id: "chaos";
   seed: number;
+  /**
+   * @default "chaos"
+   */
   type: "chaos";
   wild: boolean;
 }
 /**
  * A fault that is there now. GET /api/faults says what it is called and what undoes it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FaultRecord".
  */
 export interface FaultRecord {
   arguments: {
@@ -2667,13 +3166,13 @@ export interface FaultRecord {
   fault: string;
   id: string;
   subject: string;
+  /**
+   * @default "fault"
+   */
   type: "fault";
 }
 /**
  * Ports and timeouts of the cluster's components.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SettingsRecord".
  */
 export interface SettingsRecord {
   api_port: number;
@@ -2683,73 +3182,102 @@ export interface SettingsRecord {
   etcd_election_ns: number;
   etcd_heartbeat_ns: number;
   etcd_port: number;
+  /**
+   * @default "settings"
+   */
   id: "settings";
   lease_renew_ns: number;
   node_grace_ns: number;
+  /**
+   * @default "settings"
+   */
   type: "settings";
 }
 /**
  * Something that the cluster currently does not do, and why.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "OutageRecord".
  */
 export interface OutageRecord {
   id: string;
+  /**
+   * @default false
+   */
   is_of_drain: boolean;
   kind: "api" | "entry" | "quorum" | "scheduler" | "controllers" | "eviction";
+  /**
+   * @default "outage"
+   */
   type: "outage";
   what: Words;
   why: Words;
 }
 /**
  * curl, wget or load generators keep sending requests.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LoadRecord".
  */
 export interface LoadRecord {
+  /**
+   * @default "load"
+   */
   id: string;
   server: string;
+  /**
+   * @default "load"
+   */
   type: "load";
   until_ns: number;
 }
 /**
  * `state` "copy": this run is a copy in which the goal `tried` was tried.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ExerciseRecord".
  */
 export interface ExerciseRecord {
-  allowed: (("why" | "pictures") | ("faults" | "repair" | "images"))[];
+  allowed: ("why" | "pictures" | "faults" | "repair" | "images")[];
   begun_ns: number;
   debrief: Debrief | null;
   exercise: string;
   goals: GoalView[];
   has_hint: boolean;
+  /**
+   * @default false
+   */
   has_variants: boolean;
   hints: Words[];
   hints_used: number;
+  /**
+   * @default "exercise"
+   */
   id: string;
   last_action: StudentAction | null;
+  /**
+   * @default false
+   */
   next_hint_solves: boolean;
   passed_ns: number | null;
   rules: RuleView[];
   setback: Setback | null;
-  show: ("applications" | "nodes" | "overview" | "machines") | null;
+  /**
+   * @default null
+   */
+  show: "applications" | "nodes" | "overview" | "machines" | null;
   state: "working" | "passed" | "copy";
+  /**
+   * @default 0
+   */
   step: number;
+  /**
+   * @default 0
+   */
   steps: number;
   task: Words;
   title: Words;
   tried: string;
+  /**
+   * @default "exercise"
+   */
   type: "exercise";
+  /**
+   * @default []
+   */
   worked: WorkedPart[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Debrief".
- */
 export interface Debrief {
   fault: StoryLine[];
   repair: RepairStep[];
@@ -2757,21 +3285,23 @@ export interface Debrief {
 }
 /**
  * An action of the student, or a goal that was met.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RepairStep".
  */
 export interface RepairStep {
+  /**
+   * @default ""
+   */
   action: string;
+  /**
+   * @default null
+   */
   goal: Words | null;
   t_ns: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "GoalView".
- */
 export interface GoalView {
   expected: Words;
+  /**
+   * @default null
+   */
   failed_ns: number | null;
   found: Words;
   has_copy: boolean;
@@ -2786,27 +3316,17 @@ export interface GoalView {
 }
 /**
  * Something that has changed the cluster. A branch from `t_ns - 1` is without it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StudentAction".
  */
 export interface StudentAction {
   t_ns: number;
   text: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RuleView".
- */
 export interface RuleView {
   is_broken: boolean;
   text: Words;
 }
 /**
  * A rule was broken, or a goal that was met is not any more. `action`: what did it, if a student's action did.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Setback".
  */
 export interface Setback {
   action: StudentAction | null;
@@ -2816,9 +3336,6 @@ export interface Setback {
 }
 /**
  * A part of the worked solution.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "WorkedPart".
  */
 export interface WorkedPart {
   run: string;
@@ -2826,13 +3343,13 @@ export interface WorkedPart {
 }
 /**
  * A step that the student has reached.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ChapterStepRecord".
  */
 export interface ChapterStepRecord {
   began_ns: number;
   commands: string[];
+  /**
+   * @default null
+   */
   damage: ChapterDamage | null;
   details: ("labels" | "node" | "image" | "address" | "namespace" | "config" | "resources" | "access" | "disks")[];
   found: Words | null;
@@ -2840,27 +3357,33 @@ export interface ChapterStepRecord {
   hides_waits: boolean;
   hints: Words[];
   id: string;
+  /**
+   * @default false
+   */
   is_checking: boolean;
+  /**
+   * @default false
+   */
   may_skip: boolean;
   next_hint_solves: boolean;
   number: number;
   prediction: PredictionView | null;
   remark: Words | null;
   say: Words;
-  show: ("applications" | "nodes" | "overview" | "machines") | null;
+  show: "applications" | "nodes" | "overview" | "machines" | null;
   skip_s: number;
   solution: string[];
   state: "preparing" | "asking" | "working" | "done";
   step: string;
   task: Words | null;
   then: Words | null;
+  /**
+   * @default "chapter-step"
+   */
   type: "chapter-step";
 }
 /**
  * Why the rest of a chapter no longer works, and the last step at whose start it did.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ChapterDamage".
  */
 export interface ChapterDamage {
   back_ns: number;
@@ -2872,9 +3395,6 @@ export interface ChapterDamage {
 }
 /**
  * `right`: None until the task is done, and if the run has not made exactly one option right.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PredictionView".
  */
 export interface PredictionView {
   ask: Words;
@@ -2885,27 +3405,33 @@ export interface PredictionView {
 }
 /**
  * What the current step adds to its picture. `lines`: by the address of a thing.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DetailsRecord".
  */
 export interface DetailsRecord {
+  /**
+   * @default "details"
+   */
   id: string;
   lines: {
     [k: string]: string[];
   };
+  /**
+   * @default []
+   */
   namespaces: string[];
   related: RelatedObject[];
+  /**
+   * @default "details"
+   */
   type: "details";
 }
 /**
  * An object that the Applications do not draw by themselves. `users`: the addresses of those that refer to it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RelatedObject".
  */
 export interface RelatedObject {
   address: string;
+  /**
+   * @default false
+   */
   is_missing: boolean;
   kind: string;
   lines: string[];
@@ -2915,11 +3441,11 @@ export interface RelatedObject {
 }
 /**
  * An important event on the timeline. The page has a sentence for each kind.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Mark".
  */
 export interface Mark {
+  /**
+   * @default {}
+   */
   args: {
     [k: string]: string | number;
   };
@@ -2948,6 +3474,9 @@ export interface Mark {
     | "alert"
     | "alert-resolved"
     | "budget";
+  /**
+   * @default []
+   */
   over: number[];
   prominent: boolean;
   subject: string;
@@ -2955,13 +3484,13 @@ export interface Mark {
 }
 /**
  * One message over one link, drawn from `source` to `target` between sent_ns and arrives_ns.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "MessageView".
  */
 export interface MessageView {
   arrives_ns: number;
   cause: number;
+  /**
+   * @default 1
+   */
   count: number;
   event: number;
   flow: number;
@@ -2976,11 +3505,11 @@ export interface MessageView {
 }
 /**
  * A message was dropped or delayed.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "MessageOutcome".
  */
 export interface MessageOutcome {
+  /**
+   * @default null
+   */
   arrives_ns: number | null;
   message: number;
   reason: Words | string;
@@ -2988,26 +3517,31 @@ export interface MessageOutcome {
   t_ns: number;
   where: "source" | "link" | "target";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Pace".
- */
 export interface Pace {
+  /**
+   * @default false
+   */
   every_message: boolean;
   factor: number;
   focus: number | null;
+  /**
+   * @default 25
+   */
   frame_ms: number;
   mode: "cinematic" | "real-time" | "fastest";
+  /**
+   * @default null
+   */
   most_rate: number | null;
   paused: boolean;
   rate: number;
+  /**
+   * @default 0
+   */
   waiting_requests: number;
 }
 /**
  * A piece of the playback: the page shows virtual time from_ns to to_ns in wall_ms.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PlaybackSegment".
  */
 export interface PlaybackSegment {
   from_ns: number;
@@ -3016,40 +3550,34 @@ export interface PlaybackSegment {
 }
 /**
  * POST /api/lesson/boot: a section that shows a cluster's file beside what it creates.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BootRequest".
  */
 export interface BootRequest {
   text: string;
 }
 /**
  * For a page that is away: the branches that are everybody's or its person's, whenever they have changed.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BranchList".
  */
 export interface BranchList {
   branches: BranchView[];
+  /**
+   * @default "branches"
+   */
   type: "branches";
 }
 /**
  * POST /api/branch: renames a branch, closes it, or connects real clients to it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BranchRequest".
  */
 export interface BranchRequest {
   action: "rename" | "close" | "attach";
   id: string;
+  /**
+   * @default ""
+   */
   name?: string;
 }
 /**
  * POST /api/browser/branch?branch=, with a `JoinRequest`: the run up to that instant, as the text of a file. It is
  * "" if only a server can play it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BrowserBranch".
  */
 export interface BrowserBranch {
   text: string;
@@ -3057,9 +3585,6 @@ export interface BrowserBranch {
 /**
  * An exercise without its solutions. `attempt` and `progress`: "" if the student has not begun it. `is_held`: the
  * attempt is that of the browser which asks, so that this may know more of it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BrowserTask".
  */
 export interface BrowserTask {
   attempt: string;
@@ -3069,9 +3594,6 @@ export interface BrowserTask {
 }
 /**
  * POST /api/browser/task, which changes nothing and answers with a `BrowserTask`.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "BrowserTaskRequest".
  */
 export interface BrowserTaskRequest {
   exercise: string;
@@ -3079,19 +3601,18 @@ export interface BrowserTaskRequest {
 }
 /**
  * POST /api/chaos: faults that come by themselves, or their end.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ChaosRequest".
  */
 export interface ChaosRequest {
   on: boolean;
+  /**
+   * @default 1
+   */
   seed?: number;
+  /**
+   * @default false
+   */
   wild?: boolean;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ChapterView".
- */
 export interface ChapterView {
   from_ns: number;
   number: number;
@@ -3099,20 +3620,14 @@ export interface ChapterView {
 }
 /**
  * A cell of the grid. `finding` is the number of the finding that explains it, or 0.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CheckCellView".
  */
 export interface CheckCellView {
   effect: EffectView;
   finding: number;
-  watch: FailureToWatch | null;
+  watch: FailureToWatchOutput | null;
 }
 /**
  * What a failure does to a Service. `span_ns` is None if the effect never ends.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "EffectView".
  */
 export interface EffectView {
   label: Words | string;
@@ -3122,22 +3637,19 @@ export interface EffectView {
 }
 /**
  * A failure to play on the page. The run opens `skip_s` seconds after the failure begins.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FailureToWatch-Output".
  */
-export interface FailureToWatch {
+export interface FailureToWatchOutput {
   failure: string;
   placement: number;
+  /**
+   * @default 0
+   */
   skip_s: number;
   title: Words | string;
 }
 /**
  * A tested fix. `tried_in` is the kind of failure that `before` and `after` describe, and `text` holds the patches
  * as YAML.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CheckFixView".
  */
 export interface CheckFixView {
   after: EffectView;
@@ -3152,9 +3664,6 @@ export interface CheckFixView {
 /**
  * A fix to include in the next check. `patches` change or add to the input's objects, and `running` makes the same
  * change in a running cluster.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FixToApply".
  */
 export interface FixToApply {
   nodes_like: string[];
@@ -3167,9 +3676,6 @@ export interface FixToApply {
 }
 /**
  * A line in the answer to a CheckRequest, other than a report. For the type "run", `text` is a run file.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CheckNews".
  */
 export interface CheckNews {
   text: Words | string;
@@ -3178,33 +3684,39 @@ export interface CheckNews {
 /**
  * A report, which is provisional until `is_final` is set. `kinds` holds the column titles, `coverage` counts the
  * files and objects, and `irrelevant` summarizes those that do not affect availability.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CheckReportView".
  */
 export interface CheckReportView {
   assumptions: (Words | string)[];
+  /**
+   * @default []
+   */
   coverage: (Words | string)[];
   failures: number;
   findings: FindingView[];
+  /**
+   * @default []
+   */
   irrelevant: (Words | string)[];
   is_final: boolean;
   kinds: (Words | string)[];
   nodes: number;
   placements: number;
   rows: CheckRowView[];
+  /**
+   * @default "report"
+   */
   type: "report";
   unchecked: UncheckedView[];
   workloads: number;
 }
 /**
  * A finding. Its number may change while the check runs, but its cause, subject and aspect identify it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FindingView".
  */
 export interface FindingView {
   accepted: string;
+  /**
+   * @default ""
+   */
   aspect: string;
   cause: string;
   fix: CheckFixView | null;
@@ -3216,13 +3728,10 @@ export interface FindingView {
   story: FindingStepView[];
   subject: string;
   title: Words | string;
-  watch: FailureToWatch | null;
+  watch: FailureToWatchOutput | null;
 }
 /**
  * One step in the story of an outage.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FindingStepView".
  */
 export interface FindingStepView {
   at_ns: number | null;
@@ -3230,9 +3739,6 @@ export interface FindingStepView {
 }
 /**
  * The row of a Service, Ingress or route. If it was not checked, `problem` says why and there are no cells.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CheckRowView".
  */
 export interface CheckRowView {
   cells: CheckCellView[];
@@ -3241,12 +3747,15 @@ export interface CheckRowView {
 }
 /**
  * Something that was not checked. `command` is a shell command that would check it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "UncheckedView".
  */
 export interface UncheckedView {
+  /**
+   * @default ""
+   */
   command: string;
+  /**
+   * @default ""
+   */
   place: string;
   reason: Words | string;
   subject: Words | string;
@@ -3254,22 +3763,25 @@ export interface UncheckedView {
 /**
  * A request to check files, or the demo shop if `is_example` is set. With `watch`, nothing is checked, and the
  * answer is a run in which that failure happens.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CheckRequest".
  */
 export interface CheckRequest {
+  /**
+   * @default []
+   */
   applied?: FixToApply[];
   files: DroppedFile[];
+  /**
+   * @default false
+   */
   is_example?: boolean;
   name: string;
-  watch?: FailureToWatch1 | null;
+  /**
+   * @default null
+   */
+  watch?: FailureToWatchInput | null;
 }
 /**
  * An input file. `is_found` means that it was found in a folder rather than chosen by name.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DroppedFile".
  */
 export interface DroppedFile {
   is_found: boolean;
@@ -3278,31 +3790,24 @@ export interface DroppedFile {
 }
 /**
  * A failure to play on the page. The run opens `skip_s` seconds after the failure begins.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FailureToWatch-Input".
  */
-export interface FailureToWatch1 {
+export interface FailureToWatchInput {
   failure: string;
   placement: number;
+  /**
+   * @default 0
+   */
   skip_s?: number;
   title: Words | string;
 }
 /**
  * GET /api/class, and the answer to the requests below it. POST /api/class/list has a CSV file as its body.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ClassView".
  */
 export interface ClassView {
   exams: ExamRoster[];
   problem: Words | null;
   students: ListedStudentView[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ExamRoster".
- */
 export interface ExamRoster {
   id: string;
   is_open: boolean;
@@ -3312,9 +3817,6 @@ export interface ExamRoster {
 }
 /**
  * A student's last sitting of an exam. `student`: the number in the roster; 0 before the first task.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SittingRow".
  */
 export interface SittingRow {
   check: "" | "waiting" | "differs" | "unchecked";
@@ -3326,10 +3828,6 @@ export interface SittingRow {
   student: number;
   student_id: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ListedStudentView".
- */
 export interface ListedStudentView {
   code: string;
   has_entered: boolean;
@@ -3339,9 +3837,6 @@ export interface ListedStudentView {
 /**
  * GET /api/raft/losses, one of its list: an experiment in which a separate cluster loses one member after the other
  * until it has no quorum. Times count from the start of the experiment.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ClusterLosses".
  */
 export interface ClusterLosses {
   borne: number;
@@ -3354,9 +3849,6 @@ export interface ClusterLosses {
 }
 /**
  * The roles of the members from an instant on.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LossMoment".
  */
 export interface LossMoment {
   at_ns: number;
@@ -3364,18 +3856,12 @@ export interface LossMoment {
 }
 /**
  * POST /api/access/code: a student's personal code.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CodeRequest".
  */
 export interface CodeRequest {
   code: string;
 }
 /**
  * The answer. `code` 0: the cluster did not answer in time.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ComposedReply".
  */
 export interface ComposedReply {
   code: number;
@@ -3387,40 +3873,52 @@ export interface ComposedReply {
 }
 /**
  * POST /api/request: a request to the API server as somebody. `body` is an object as YAML or JSON.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ComposedRequest".
  */
 export interface ComposedRequest {
+  /**
+   * @default ""
+   */
   body?: string;
+  /**
+   * @default ""
+   */
   groups?: string;
+  /**
+   * @default ""
+   */
   name?: string;
+  /**
+   * @default ""
+   */
   namespace?: string;
   resource: string;
+  /**
+   * @default ""
+   */
   subresource?: string;
   user: string;
   verb: "get" | "list" | "watch" | "create" | "update" | "patch" | "delete" | "deletecollection";
 }
 /**
  * GET /api/atlas: a concept of the lecture, and the scene that shows it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ConceptView".
  */
 export interface ConceptView {
   id: string;
+  /**
+   * @default ""
+   */
   page: string;
   scene: string;
   scene_title: Words;
+  /**
+   * @default ""
+   */
   step: string;
   text: Words;
   title: Words;
 }
 /**
  * A field that both the text and another user have changed.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ConflictView".
  */
 export interface ConflictView {
   by: string;
@@ -3430,35 +3928,49 @@ export interface ConflictView {
 }
 /**
  * POST /api/control: the clock's buttons.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ControlRequest".
  */
 export interface ControlRequest {
   action: "play" | "pause" | "step" | "mode" | "factor" | "focus" | "skip";
+  /**
+   * @default null
+   */
   every_message?: boolean | null;
+  /**
+   * @default null
+   */
   factor?: number | null;
+  /**
+   * @default null
+   */
   flow?: number | null;
-  mode?: ("cinematic" | "real-time" | "fastest") | null;
-  step?: ("event" | "message" | "milestone" | "story") | null;
+  /**
+   * @default null
+   */
+  mode?: "cinematic" | "real-time" | "fastest" | null;
+  /**
+   * @default null
+   */
+  step?: "event" | "message" | "milestone" | "story" | null;
 }
 /**
  * POST /api/lesson/copy: a paused branch at the end of a prepared step, or at `t_ns` within it. Each `holder` has
  * one; without `run` it is closed.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CopyRequest".
  */
 export interface CopyRequest {
   holder: string;
+  /**
+   * @default ""
+   */
   key?: string;
+  /**
+   * @default ""
+   */
   run?: string;
+  /**
+   * @default null
+   */
   t_ns?: number | null;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CourseChapter".
- */
 export interface CourseChapter {
   id: string;
   minutes: number;
@@ -3466,28 +3978,17 @@ export interface CourseChapter {
   text: Words;
   title: Words;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ReviewQuestion".
- */
 export interface ReviewQuestion {
   ask: Words;
   options: ReviewOption[];
   step: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ReviewOption".
- */
 export interface ReviewOption {
   text: Words;
   why: Words;
 }
 /**
  * GET /api/courses gives a list of these, with the built-in one last.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "CourseView".
  */
 export interface CourseView {
   chapters: CourseChapter[];
@@ -3496,10 +3997,6 @@ export interface CourseView {
   text: Words;
   title: Words;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TermView".
- */
 export interface TermView {
   id: string;
   name: Words;
@@ -3508,9 +4005,6 @@ export interface TermView {
 }
 /**
  * What a scheduling cycle decided about a Pod, and why.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DecisionView".
  */
 export interface DecisionView {
   all_nodes: number;
@@ -3541,23 +4035,20 @@ export interface DecisionView {
 }
 /**
  * POST /api/delete
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DeleteRequest".
  */
 export interface DeleteRequest {
   name: string;
+  /**
+   * @default ""
+   */
   namespace?: string;
   resource: string;
 }
 /**
  * `answers`: [path, status, body]. `missing`: how many more were left out. `share`: of the work, from 0 to 1.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DetailsReply".
  */
 export interface DetailsReply {
-  answers: unknown[][];
+  answers: [string, number, unknown, ...unknown[]][];
   is_over: boolean;
   kind: "stories" | "flows" | "objects" | "lists" | "pictures" | "messages" | "events" | "heartbeats";
   missing: number;
@@ -3566,9 +4057,6 @@ export interface DetailsReply {
 /**
  * POST /api/details: the next answers that the page may need about the recording between two instants, the most
  * important first. `full`: the kinds for which the page has no more room.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DetailsRequest".
  */
 export interface DetailsRequest {
   action: "begin" | "continue" | "cancel";
@@ -3580,50 +4068,46 @@ export interface DetailsRequest {
   holder: string;
   to_ns: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "DetourView".
- */
 export interface DetourView {
   scene: string;
+  /**
+   * @default null
+   */
   section: number | null;
   title: Words;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ErrorDetail".
- */
 export interface ErrorDetail {
+  /**
+   * @default ""
+   */
   field: string;
   message: string;
+  /**
+   * @default ""
+   */
   told: Words | string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ErrorReply".
- */
 export interface ErrorReply {
   error: ErrorDetail;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "EventBrief".
- */
 export interface EventBrief {
   event: number;
+  /**
+   * @default null
+   */
   protocol:
-    ("api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp") | null;
+    "api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp" | null;
   source: string;
   t_ns: number;
+  /**
+   * @default ""
+   */
   target: string;
   title: Words | string;
   type: string;
 }
 /**
  * A Kubernetes Event about the object.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "EventLine".
  */
 export interface EventLine {
   count: number;
@@ -3637,9 +4121,6 @@ export interface EventLine {
 }
 /**
  * GET /api/events: one page, oldest first.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "EventPage".
  */
 export interface EventPage {
   counts: {
@@ -3654,31 +4135,43 @@ export interface EventPage {
 }
 /**
  * One event in a list.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "EventRow".
  */
 export interface EventRow {
   event: number;
   flow: number;
+  /**
+   * @default 0
+   */
   message: number;
+  /**
+   * @default ""
+   */
   part: string;
+  /**
+   * @default null
+   */
   protocol:
-    ("api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp") | null;
+    "api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp" | null;
+  /**
+   * @default false
+   */
   quiet: boolean;
   source: string;
   t_ns: number;
+  /**
+   * @default ""
+   */
   target: string;
   title: Words | string;
   type: string;
 }
 /**
  * GET /api/event/<id>: one trace event, why it happened and what it caused.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "EventView".
  */
 export interface EventView {
+  /**
+   * @default null
+   */
   answer: EventBrief | null;
   causes: EventBrief[];
   effects: EventBrief[];
@@ -3687,59 +4180,70 @@ export interface EventView {
     [k: string]: unknown;
   };
   flow: number;
+  /**
+   * @default null
+   */
   latency_ns: number | null;
+  /**
+   * @default []
+   */
   layers: Layer[];
+  /**
+   * @default 0
+   */
   skipped: number;
   source: string;
   t_ns: number;
   title: Words | string;
   type: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Layer".
- */
 export interface Layer {
   facts: Fact[];
   name: "link" | "connection" | "way" | "call" | "content";
 }
 /**
  * One fact about a layer. The page has a text for the key.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Fact".
  */
 export interface Fact {
+  /**
+   * @default null
+   */
   event: number | null;
   key: string;
+  /**
+   * @default null
+   */
   ns: number | null;
+  /**
+   * @default ""
+   */
   text: string;
 }
 /**
  * A timed set of exercises. `left_s`: when this was sent; None before it has begun, 0 when it is over.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ExamView".
  */
 export interface ExamView {
   branches: string[];
   exercises: ExerciseCard[];
   has_one_sitting: boolean;
+  /**
+   * @default false
+   */
   hides_checks: boolean;
   id: string;
   is_open: boolean;
   is_time_up: boolean;
   left_s: number | null;
   minutes: number;
+  /**
+   * @default 0
+   */
   pass_mark: number;
   runs_on: boolean;
   title: Words;
 }
 /**
  * An exercise, and how far the person who asks has come in their best attempt.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ExerciseCard".
  */
 export interface ExerciseCard {
   earned: number;
@@ -3754,20 +4258,16 @@ export interface ExerciseCard {
 }
 /**
  * GET /api/exercises
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ExerciseList".
  */
 export interface ExerciseList {
+  /**
+   * @default []
+   */
   chapters: ExerciseCard[];
   exams: ExamView[];
   exercises: ExerciseCard[];
   student: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ExerciseReply".
- */
 export interface ExerciseReply {
   branch: string;
 }
@@ -3781,22 +4281,28 @@ export interface ExerciseReply {
  * undo     continues from just before the instant `t_ns`
  * copy     opens the copy in which `goal` has failed
  * begin-exam, end-exam  of `exam`
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ExerciseRequest".
  */
 export interface ExerciseRequest {
   action: "prepare" | "open" | "restart" | "vary" | "undo" | "copy" | "begin-exam" | "end-exam";
+  /**
+   * @default ""
+   */
   exam?: string;
+  /**
+   * @default ""
+   */
   exercise?: string;
+  /**
+   * @default ""
+   */
   goal?: string;
+  /**
+   * @default 0
+   */
   t_ns?: number;
 }
 /**
  * `id`: the exercise's, or EXAM/EXERCISE for the task of an exam, whose title is `exam`.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ExerciseRoster".
  */
 export interface ExerciseRoster {
   exam: Words | null;
@@ -3805,10 +4311,6 @@ export interface ExerciseRoster {
   rows: RosterRow[];
   title: Words;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RosterGoal".
- */
 export interface RosterGoal {
   id: string;
   met: number;
@@ -3817,9 +4319,6 @@ export interface RosterGoal {
 }
 /**
  * `student`: a number, never a name. `branch`: "" while its run has no process on the server.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RosterRow".
  */
 export interface RosterRow {
   branch: string;
@@ -3836,9 +4335,6 @@ export interface RosterRow {
 }
 /**
  * The answer of POST /api/explain.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ExplainReply".
  */
 export interface ExplainReply {
   decisions: ExplainedPod[];
@@ -3850,9 +4346,6 @@ export interface ExplainReply {
 }
 /**
  * A decision about objects that a user gave.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ExplainedPod".
  */
 export interface ExplainedPod {
   all_nodes: number;
@@ -3892,9 +4385,6 @@ export interface ExplainedPod {
 }
 /**
  * Remedies that were tried together and let the Pod in.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FixView".
  */
 export interface FixView {
   changes: RemedyView[];
@@ -3904,9 +4394,6 @@ export interface FixView {
 }
 /**
  * One object before and after; `new` is null where it is removed, `old` where it is created.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ObjectEdit".
  */
 export interface ObjectEdit {
   kind: string;
@@ -3919,10 +4406,6 @@ export interface ObjectEdit {
     [k: string]: unknown;
   } | null;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PluginTime".
- */
 export interface PluginTime {
   calls: number;
   ns: number;
@@ -3931,23 +4414,26 @@ export interface PluginTime {
 }
 /**
  * An argument as POST /api/fault takes it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FaultArgument".
  */
 export interface FaultArgument {
   kind: "name" | "time" | "share" | "flag" | "text" | "groups";
+  /**
+   * @default null
+   */
   least: number | null;
+  /**
+   * @default null
+   */
   most: number | null;
   name: string;
   required: boolean;
+  /**
+   * @default []
+   */
   steps: number[];
 }
 /**
  * GET /api/faults: a fault or a repair. In its texts {subject} is what it hits.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FaultDefinition".
  */
 export interface FaultDefinition {
   action: Words;
@@ -3967,9 +4453,6 @@ export interface FaultDefinition {
 }
 /**
  * A further button of a fault, with arguments of its own.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FaultVariant".
  */
 export interface FaultVariant {
   action: Words;
@@ -3979,27 +4462,17 @@ export interface FaultVariant {
 }
 /**
  * POST /api/fault: a fault or a repair by its name, with its arguments beside it. GET /api/faults lists them.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FaultRequest".
  */
 export interface FaultRequest {
   fault: string;
   [k: string]: unknown;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FigureVersion".
- */
 export interface FigureVersion {
   at_ms: number;
   figure: Figure;
 }
 /**
  * GET /api/flow/<flow>: the messages and decisions of a flow in order, without heartbeats.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "FlowReply".
  */
 export interface FlowReply {
   flow: FlowRecord;
@@ -4007,34 +4480,40 @@ export interface FlowReply {
 }
 /**
  * POST /api/fork?branch=: a new branch from a past instant of another.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ForkRequest".
  */
 export interface ForkRequest {
+  /**
+   * @default ""
+   */
   name?: string;
+  /**
+   * @default ""
+   */
   run?: string;
   t_ns: number;
 }
 /**
  * A rule that somebody has: GET /api/rights.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "GrantedRule".
  */
 export interface GrantedRule {
+  /**
+   * @default "RBAC"
+   */
   authorizer: string;
+  /**
+   * @default []
+   */
   names: string[];
   resources: string[];
+  /**
+   * @default []
+   */
   servers: string[];
   source: string;
   verbs: string[];
 }
 /**
  * `code`: for the link #/hand-in/CODE; "" if that would be too long.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "HandInReply".
  */
 export interface HandInReply {
   code: string;
@@ -4042,53 +4521,68 @@ export interface HandInReply {
 }
 /**
  * POST /api/exercises/hand-in: all attempts of this person, or those of an exam.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "HandInRequest".
  */
 export interface HandInRequest {
+  /**
+   * @default ""
+   */
   exam?: string;
   name: string;
 }
 /**
  * Page to server, first frame: the last frame that it has, to continue after a lost connection.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Hello".
  */
 export interface Hello {
+  /**
+   * @default "main"
+   */
   branch?: string;
+  /**
+   * @default false
+   */
   is_away?: boolean;
+  /**
+   * @default false
+   */
   packs?: boolean;
+  /**
+   * @default null
+   */
   run?: string | null;
+  /**
+   * @default null
+   */
   seq?: number | null;
+  /**
+   * @default "hello"
+   */
   type?: "hello";
 }
 /**
  * POST /api/exercise/help, in the attempt's branch: the next hint, or an aid.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "HelpRequest".
  */
 export interface HelpRequest {
-  aid?: ("why" | "pictures") | null;
+  /**
+   * @default null
+   */
+  aid?: "why" | "pictures" | null;
 }
 /**
  * POST /api/access/branch?branch=: a branch of one's own from another; without `t_ns` from its present.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "JoinRequest".
  */
 export interface JoinRequest {
   name: string;
+  /**
+   * @default ""
+   */
   run?: string;
+  /**
+   * @default null
+   */
   t_ns?: number | null;
 }
 /**
  * POST /api/etcd/join: the machine that was started, and the flow that follows from it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Joined".
  */
 export interface Joined {
   flow: number;
@@ -4096,9 +4590,6 @@ export interface Joined {
 }
 /**
  * GET /api/keywords: a keyword of the lecture, and the ids of its concepts.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "KeywordView".
  */
 export interface KeywordView {
   concepts: string[];
@@ -4108,9 +4599,6 @@ export interface KeywordView {
 }
 /**
  * A kind that the API server serves.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "KindView".
  */
 export interface KindView {
   api_version: string;
@@ -4119,68 +4607,68 @@ export interface KindView {
   namespaced: boolean;
   resource: string;
   short: string;
+  /**
+   * @default []
+   */
   wide_columns: string[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LectureStep".
- */
 export interface LectureStep {
   event: number;
   number: number;
 }
 /**
  * POST /api/lessons: adds a lesson to the list.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LessonFileRequest".
  */
 export interface LessonFileRequest {
   text: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LessonList".
- */
 export interface LessonList {
   has_votes: boolean;
   lessons: LessonView[];
 }
 /**
  * GET /api/lessons
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LessonView".
  */
 export interface LessonView {
+  /**
+   * @default false
+   */
   course: boolean;
+  /**
+   * @default false
+   */
   exam: boolean;
+  /**
+   * @default ""
+   */
   exercise: string;
   id: string;
   parts: PartView[];
   questions: number;
+  /**
+   * @default ""
+   */
   scene: string;
   steps: number;
   text: Words;
   title: Words;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PartView".
- */
 export interface PartView {
   first: number;
+  /**
+   * @default false
+   */
   has_opening: boolean;
   minutes: number;
+  /**
+   * @default []
+   */
   summary: Words[];
   title: Words;
 }
 /**
  * POST /api/lesson. `number` is a part (start, part), an option (branch), a row (try, look, guess), or one of the
  * part's detours (detour without `id`).
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LessonRequest".
  */
 export interface LessonRequest {
   action:
@@ -4202,25 +4690,50 @@ export interface LessonRequest {
     | "look"
     | "guess"
     | "seek";
+  /**
+   * @default false
+   */
   alone?: boolean;
+  /**
+   * @default 0
+   */
   column?: number;
   /**
    * @maxItems 4
+   * @default []
    */
   hands?: number[];
+  /**
+   * @default ""
+   */
   id?: string;
+  /**
+   * @default null
+   */
   ms?: number | null;
+  /**
+   * @default 0
+   */
   number?: number;
+  /**
+   * @default false
+   */
   plays?: boolean;
+  /**
+   * @default null
+   */
   step?: number | null;
+  /**
+   * @default null
+   */
   t_ns?: number | null;
+  /**
+   * @default ""
+   */
   text?: string;
 }
 /**
  * GET /api/lesson/script: all of a lesson that is known without playing it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LessonScript".
  */
 export interface LessonScript {
   detours: DetourView[][];
@@ -4231,9 +4744,6 @@ export interface LessonScript {
 }
 /**
  * What a link to a step opens: the step `at`, or a `step` of a detour's `section`, which then leads to it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ScriptLink".
  */
 export interface ScriptLink {
   at: number;
@@ -4242,29 +4752,32 @@ export interface ScriptLink {
 }
 /**
  * What plays on one cluster. Captions before `first` are preparation.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ScriptSection".
  */
 export interface ScriptSection {
   captions: number;
+  /**
+   * @default []
+   */
   explanations: Words[];
   first: number;
   key: string;
+  /**
+   * @default []
+   */
   notes: Words[];
   places: string[];
   title: Words;
 }
 /**
  * A caption of a lesson. `number`: its place among the captions of its section.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ScriptStep".
  */
 export interface ScriptStep {
   branches: (number | null)[];
   caption: Words;
   exercise: string;
+  /**
+   * @default null
+   */
   explanation: Words | null;
   notes: Words;
   number: number;
@@ -4273,70 +4786,83 @@ export interface ScriptStep {
   section: number;
   table: TableView | null;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "QuestionView".
- */
 export interface QuestionView {
   ask: Words;
+  /**
+   * @default 0
+   */
   count: number;
   id: string;
   options: OptionView[];
   phase: "voting" | "closed" | "playing" | "answered";
   round: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "OptionView".
- */
 export interface OptionView {
+  /**
+   * @default false
+   */
   has_branch: boolean;
+  /**
+   * @default null
+   */
   right: boolean | null;
   text: Words;
+  /**
+   * @default []
+   */
   votes: number[];
+  /**
+   * @default null
+   */
   why: Words | null;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TableView".
- */
 export interface TableView {
   columns: Words[];
   rows: TableRowView[];
   title: Words;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TableRowView".
- */
 export interface TableRowView {
   guesses: (boolean | null)[];
+  /**
+   * @default false
+   */
   is_tried_now: boolean;
+  /**
+   * @default []
+   */
   lasted_s: number[];
+  /**
+   * @default []
+   */
   reasons: Words[];
+  /**
+   * @default []
+   */
   results: boolean[];
   title: Words;
 }
 /**
  * GET /api/lesson. Pages get it over the websocket when it changes, and when they connect during a lesson.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LessonState".
  */
 export interface LessonState {
   playing: PlayingLesson | null;
+  /**
+   * @default "lesson"
+   */
   type: "lesson";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PlayingLesson".
- */
 export interface PlayingLesson {
   alone: boolean;
   away: Words | null;
   branch: string;
   caption: Words;
+  /**
+   * @default null
+   */
   desk: PresenterDesk | null;
+  /**
+   * @default ""
+   */
   exercise: string;
   is_live: boolean;
   is_over: boolean;
@@ -4353,12 +4879,12 @@ export interface PlayingLesson {
 }
 /**
  * What only the presenter gets.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PresenterDesk".
  */
 export interface PresenterDesk {
   detours: DetourView[];
+  /**
+   * @default null
+   */
   explanation: Words | null;
   next: Words | null;
   notes: Words;
@@ -4368,9 +4894,6 @@ export interface PresenterDesk {
 }
 /**
  * The prepared step that pages play, and from where.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ShownStep".
  */
 export interface ShownStep {
   ahead: StepAddress[];
@@ -4382,9 +4905,6 @@ export interface ShownStep {
 }
 /**
  * `key`: of its section.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StepAddress".
  */
 export interface StepAddress {
   key: string;
@@ -4392,9 +4912,6 @@ export interface StepAddress {
 }
 /**
  * GET /api/logs: one page, oldest first.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LogPage".
  */
 export interface LogPage {
   kept_from_ns: number;
@@ -4407,16 +4924,19 @@ export interface LogPage {
 }
 /**
  * A line of a component's log, or a change of its state between two lines.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "LogRow".
  */
 export interface LogRow {
   event: number;
   flow: number;
   kind: "line" | "state";
+  /**
+   * @default ""
+   */
   level: string;
   source: string;
+  /**
+   * @default ""
+   */
   stamp: string;
   t_ns: number;
   text: Words | string;
@@ -4424,9 +4944,6 @@ export interface LogRow {
 }
 /**
  * GET /api/manifest: the objects that scheduling depends on, as YAML documents.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ManifestReply".
  */
 export interface ManifestReply {
   text: string;
@@ -4437,9 +4954,6 @@ export interface ManifestReply {
  * Per second: "commits", "messages/<protocol>", "verb/<verb>", "code/<status code>". Durations in milliseconds, each
  * with "/p50" and "/p99": "commit", "raft", "api", "scheduling". Highest value in a step: "queue/<part>",
  * "work/<controller>". Value at the end of a step: "pods/<phase>", "nodes/<readiness>".
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "MetricsReply".
  */
 export interface MetricsReply {
   series: {
@@ -4450,18 +4964,12 @@ export interface MetricsReply {
 }
 /**
  * POST /api/class/code: replaces a student's code, and signs out their devices.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "NewCodeRequest".
  */
 export interface NewCodeRequest {
   student_id: string;
 }
 /**
  * GET /api/object/history: versions, the newest first.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ObjectHistory".
  */
 export interface ObjectHistory {
   more: boolean;
@@ -4470,9 +4978,6 @@ export interface ObjectHistory {
 }
 /**
  * One version of an object.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "VersionView".
  */
 export interface VersionView {
   changed: string[];
@@ -4485,10 +4990,6 @@ export interface VersionView {
   verb: "created" | "updated" | "deleted";
   writer: WriterView | null;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "WriterView".
- */
 export interface WriterView {
   agent: string;
   component: string;
@@ -4497,9 +4998,6 @@ export interface WriterView {
 }
 /**
  * GET /api/objects: the objects that existed at an instant.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ObjectList".
  */
 export interface ObjectList {
   at_ns: number;
@@ -4510,15 +5008,15 @@ export interface ObjectList {
 }
 /**
  * One object in a list.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ObjectRow".
  */
 export interface ObjectRow {
   cells: string[];
   changed_ns: number;
   created_ns: number;
   deleting: boolean;
+  /**
+   * @default "ok"
+   */
   health: "ok" | "warning" | "failing";
   id: string;
   kind: string;
@@ -4533,34 +5031,58 @@ export interface ObjectRow {
   revision: number;
   summary: string;
   uid: string;
+  /**
+   * @default []
+   */
   wide: (string | AgeCell)[];
 }
 /**
  * GET /api/object: an object as it was at an instant, or in a version.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ObjectReply".
  */
 export interface ObjectReply {
+  /**
+   * @default []
+   */
   events: EventLine[];
+  /**
+   * @default []
+   */
   family: Relative[];
+  /**
+   * @default true
+   */
   latest: boolean;
+  /**
+   * @default 0
+   */
   more_family: number;
   object: {
     [k: string]: unknown;
   };
+  /**
+   * @default []
+   */
   observed: ObservationView[];
+  /**
+   * @default 0
+   */
   revision: number;
+  /**
+   * @default null
+   */
   rollout: RolloutView | null;
+  /**
+   * @default []
+   */
   standing: StatusRow[];
+  /**
+   * @default 0
+   */
   t_ns: number;
   text: string;
 }
 /**
  * An object in a tree of owners.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Relative".
  */
 export interface Relative {
   depth: number;
@@ -4574,9 +5096,6 @@ export interface Relative {
 }
 /**
  * What a component that manages the object last saw in it, and what it did.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ObservationView".
  */
 export interface ObservationView {
   actions: (Words | string)[];
@@ -4590,9 +5109,6 @@ export interface ObservationView {
 }
 /**
  * The rollout of a Deployment.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RolloutView".
  */
 export interface RolloutView {
   awaited: Relative | null;
@@ -4603,9 +5119,6 @@ export interface RolloutView {
 }
 /**
  * A revision of a Deployment, which is one of its ReplicaSets.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RevisionView".
  */
 export interface RevisionView {
   cause: string;
@@ -4618,12 +5131,12 @@ export interface RevisionView {
 }
 /**
  * One wanted property of the object and its actual state.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StatusRow".
  */
 export interface StatusRow {
   actual: string;
+  /**
+   * @default null
+   */
   actual_count: number | null;
   key:
     | "replicas"
@@ -4648,17 +5161,23 @@ export interface StatusRow {
     | "jobs"
     | "quota"
     | "metric";
+  /**
+   * @default ""
+   */
   name: string;
   state: "good" | "bad" | "moving" | "unknown";
   wanted: string;
+  /**
+   * @default null
+   */
   wanted_count: number | null;
+  /**
+   * @default ""
+   */
   why: string;
 }
 /**
  * GET /api/actions has one for each subject that exists, and one for the workload that owns it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "OfferGroup".
  */
 export interface OfferGroup {
   has_gpu: boolean;
@@ -4666,21 +5185,17 @@ export interface OfferGroup {
   name: string;
   of: string;
   offers: ActionOffer[];
+  /**
+   * @default []
+   */
   running: RunningAction[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RunningAction".
- */
 export interface RunningAction {
   label: Words;
   number: number;
 }
 /**
  * POST /api/class/exam. Closing an exam ends the time of all who are taking it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "OpenExamRequest".
  */
 export interface OpenExamRequest {
   exam: string;
@@ -4688,19 +5203,16 @@ export interface OpenExamRequest {
 }
 /**
  * POST /api/open: opens a run from its link (the part after "run=") or its file.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "OpenRequest".
  */
 export interface OpenRequest {
+  /**
+   * @default false
+   */
   is_cluster?: boolean;
   text: string;
 }
 /**
  * One of a flow's main messages, or (without a protocol) something that one component does.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "OutlineEntry".
  */
 export interface OutlineEntry {
   event: number;
@@ -4708,16 +5220,13 @@ export interface OutlineEntry {
   is_answer: boolean;
   label: Words | string;
   protocol:
-    ("api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp") | null;
+    "api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp" | null;
   shown_ns: number;
   source: string;
   target: string;
 }
 /**
  * GET /api/lesson/vote: this device's option in each round of the current question.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "OwnVotes".
  */
 export interface OwnVotes {
   options: (number | null)[];
@@ -4725,28 +5234,24 @@ export interface OwnVotes {
 }
 /**
  * Page to server: whether the page is visible, and whether it slows down for the run's moments by itself.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PageVisibility".
  */
 export interface PageVisibility {
+  /**
+   * @default false
+   */
   animates?: boolean;
   seen: boolean;
+  /**
+   * @default "seen"
+   */
   type?: "seen";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PictureSubject".
- */
 export interface PictureSubject {
   id: string;
   title: Words | string;
 }
 /**
  * GET /api/pictures: a picture, and what it can show in this cluster now.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PictureView".
  */
 export interface PictureView {
   name: string;
@@ -4757,9 +5262,6 @@ export interface PictureView {
 }
 /**
  * The lecture's sixteen steps for one Pod, as far as they have happened.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PodCreation".
  */
 export interface PodCreation {
   pod: string;
@@ -4767,9 +5269,6 @@ export interface PodCreation {
 }
 /**
  * Why `kubectl logs` would fail.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PodLogFailure".
  */
 export interface PodLogFailure {
   message: string;
@@ -4778,9 +5277,6 @@ export interface PodLogFailure {
 }
 /**
  * A line that a container has printed.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PodLogLine".
  */
 export interface PodLogLine {
   pod: string;
@@ -4789,9 +5285,6 @@ export interface PodLogLine {
 }
 /**
  * GET /api/object/logs: the newest lines of a Pod, or of a workload's Pods merged by time.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PodLogs".
  */
 export interface PodLogs {
   command: string;
@@ -4806,9 +5299,6 @@ export interface PodLogs {
 }
 /**
  * How many sections of a lesson are prepared.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Preparation".
  */
 export interface Preparation {
   all: number;
@@ -4816,20 +5306,17 @@ export interface Preparation {
 }
 /**
  * POST /api/lesson/prepare: prepares a lesson in the background, from one of its steps on.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PrepareRequest".
  */
 export interface PrepareRequest {
   id: string;
+  /**
+   * @default 0
+   */
   step?: number;
 }
 /**
  * GET /api/prepared/KEY/STEP, as gzip: one caption of a section. Its batches continue those of the step before.
  * GET /api/prepared/KEY/STEP-details has what the page may ask about it, as a list of [path, status, answer].
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PreparedStep".
  */
 export interface PreparedStep {
   batches: Batch[];
@@ -4848,11 +5335,10 @@ export interface PreparedStep {
   snapshot: RecordSnapshot | null;
   to_ns: number;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RecordSnapshot".
- */
 export interface RecordSnapshot {
+  /**
+   * @default []
+   */
   branches: BranchView[];
   marks: Mark[];
   messages: MessageView[];
@@ -4910,47 +5396,61 @@ export interface RecordSnapshot {
   )[];
   run: RunInfo;
   seq: number;
+  /**
+   * @default "snapshot"
+   */
   type: "snapshot";
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RunInfo".
- */
 export interface RunInfo {
+  /**
+   * @default "main"
+   */
   branch: string;
   cluster: string;
   digest: string;
   epoch_s: number;
+  /**
+   * @default 0
+   */
   horizon_ns: number;
   id: string;
   kinds: {
     [k: string]: string;
   };
   kubernetes: string;
+  /**
+   * @default 0
+   */
   process: number;
   seed: number;
   version: string;
 }
 /**
  * What the presenter looks at. POST /api/access/view sends it, and all pages get it over the websocket.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PresenterView".
  */
 export interface PresenterView {
   branch: string;
   route: string;
+  /**
+   * @default ""
+   */
   step: string;
+  /**
+   * @default ""
+   */
   story: string;
+  /**
+   * @default 0
+   */
   story_step: number;
   t_ns: number | null;
+  /**
+   * @default "presenter"
+   */
   type: "presenter";
 }
 /**
  * POST /api/record: what was done in a run, as the text of a lesson.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RecordRequest".
  */
 export interface RecordRequest {
   from_ns: number;
@@ -4961,29 +5461,18 @@ export interface RecordRequest {
   steps: RecordedStep[];
   title: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RecordedStep".
- */
 export interface RecordedStep {
   say: string;
   subject: string;
   t_ns: number;
   view: string;
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RecordedLesson".
- */
 export interface RecordedLesson {
   text: string;
 }
 /**
  * GET /api/recording: the chapters of a run's recording, oldest first. GET /api/recording/<number>: one of them,
  * {"snapshot": Snapshot, "batches": [Batch, ...]}.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RecordingIndex".
  */
 export interface RecordingIndex {
   chapters: ChapterView[];
@@ -4991,9 +5480,6 @@ export interface RecordingIndex {
 }
 /**
  * POST /api/scene/rehearse: how far the section has been played.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Rehearsal".
  */
 export interface Rehearsal {
   is_over: boolean;
@@ -5005,9 +5491,6 @@ export interface Rehearsal {
 /**
  * POST /api/lesson/rehearsal: prepares a section of a script in a branch, which is the reply. POST
  * /api/lesson/rehearsal/end?branch= deletes it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RehearsalRequest".
  */
 export interface RehearsalRequest {
   id: string;
@@ -5015,9 +5498,6 @@ export interface RehearsalRequest {
 }
 /**
  * POST /api/repeat: faults and drains, each at its time from now.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RepeatRequest".
  */
 export interface RepeatRequest {
   /**
@@ -5028,36 +5508,24 @@ export interface RepeatRequest {
 }
 /**
  * GET /api/rights/body: an object to begin with, for a request that needs one.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RequestBody".
  */
 export interface RequestBody {
   text: string;
 }
 /**
  * POST /api/exercises/resume: continues the attempts of a hand-in's file or code. Answers with `ExerciseList`.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ResumeRequest".
  */
 export interface ResumeRequest {
   text: string;
 }
 /**
  * GET /api/roster: the exercises that students have begun, the one with the most at work first.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Roster".
  */
 export interface Roster {
   exercises: ExerciseRoster[];
 }
 /**
  * GET /api/run: the run as a link and as a file.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RunLink".
  */
 export interface RunLink {
   code: string;
@@ -5068,30 +5536,38 @@ export interface RunLink {
 }
 /**
  * GET /api/runs, and the answer to POST /api/runs: the latest run first.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RunList".
  */
 export interface RunList {
   bytes: number;
   most_bytes: number;
   runs: StoredRun[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StoredRun".
- */
 export interface StoredRun {
   actions: number;
+  /**
+   * @default null
+   */
   branch: string | null;
+  /**
+   * @default false
+   */
   busy: boolean;
   bytes: number;
   cluster: string;
   created_s: number;
+  /**
+   * @default false
+   */
   damaged: boolean;
   id: string;
+  /**
+   * @default ""
+   */
   message: Words | string;
   name: string;
+  /**
+   * @default false
+   */
   named: boolean;
   now_ns: number;
   seed: number;
@@ -5099,29 +5575,23 @@ export interface StoredRun {
 }
 /**
  * POST /api/run: starts another run.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RunRequest".
  */
 export interface RunRequest {
   seed: number;
 }
 /**
  * POST /api/runs: opens an earlier run as a branch, names it, or deletes it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RunsRequest".
  */
 export interface RunsRequest {
   action: "open" | "rename" | "delete";
   id: string;
+  /**
+   * @default ""
+   */
   name?: string;
 }
 /**
  * POST /api/scale
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ScaleRequest".
  */
 export interface ScaleRequest {
   name: string;
@@ -5131,20 +5601,20 @@ export interface ScaleRequest {
 /**
  * POST /api/scene: plays a scene. `name`: of its branch, if it needs one. `presented`: the clock pauses at every
  * caption until POST /api/scene/next.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SceneRequest".
  */
 export interface SceneRequest {
   id: string;
+  /**
+   * @default ""
+   */
   name?: string;
+  /**
+   * @default false
+   */
   presented?: boolean;
 }
 /**
  * GET /api/scenes
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SceneView".
  */
 export interface SceneView {
   chapter: string;
@@ -5157,9 +5627,6 @@ export interface SceneView {
 }
 /**
  * GET /api/schema: a kind's part of the API server's own OpenAPI v3 document.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SchemaReply".
  */
 export interface SchemaReply {
   root: string;
@@ -5169,9 +5636,6 @@ export interface SchemaReply {
 }
 /**
  * POST /api/access/presenter: the secret of the private address that the server printed.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SecretRequest".
  */
 export interface SecretRequest {
   secret: string;
@@ -5179,15 +5643,15 @@ export interface SecretRequest {
 /**
  * GET /api/sequence/<flow>?after=<event>: the steps after an event, without heartbeats; all other fields are
  * complete.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SequenceReply".
  */
 export interface SequenceReply {
   flow: FlowRecord;
   more: boolean;
   opened: SequenceStep[];
   outcomes: MessageOutcome[];
+  /**
+   * @default []
+   */
   outline: OutlineEntry[];
   pods: PodCreation[];
   steps: SequenceStep[];
@@ -5196,9 +5660,6 @@ export interface SequenceReply {
 }
 /**
  * A message, or (part "act") an action or decision of one component.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SequenceStep".
  */
 export interface SequenceStep {
   arrives_ns: number;
@@ -5224,7 +5685,7 @@ export interface SequenceStep {
     | "reset"
     | "act";
   protocol:
-    ("api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp") | null;
+    "api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp" | null;
   source: string;
   t_ns: number;
   target: string;
@@ -5232,19 +5693,16 @@ export interface SequenceStep {
 }
 /**
  * The branches whose processes do not answer now. It comes from the server: such a run sends no batches.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "SilentBranches".
  */
 export interface SilentBranches {
   branches: string[];
+  /**
+   * @default "silent"
+   */
   type: "silent";
 }
 /**
  * POST /api/roster/show: replays an attempt from a browser for the projector. Answers with an `ExerciseReply`.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "ShowStudentRequest".
  */
 export interface ShowStudentRequest {
   exercise: string;
@@ -5252,83 +5710,97 @@ export interface ShowStudentRequest {
 }
 /**
  * POST /api/exercise/step, in the attempt's branch. It is ignored unless the student is at step `number`.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StepRequest".
  */
 export interface StepRequest {
   action: "next" | "predict" | "hint";
   number: number;
+  /**
+   * @default 0
+   */
   option?: number;
 }
 /**
  * GET /api/story/flow/<flow> and GET /api/story/why: at most ten lines, oldest first.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Story".
  */
 export interface Story {
+  /**
+   * @default null
+   */
   answer: Words | null;
   lines: StoryLine[];
   title: Words | string;
+  /**
+   * @default "plain"
+   */
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
 }
 /**
  * Somebody whom a binding names: GET /api/rights/subjects.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Subject".
  */
 export interface Subject {
   bindings: string[];
   groups: string[];
   kind: "User" | "Group" | "ServiceAccount";
   name: string;
+  /**
+   * @default ""
+   */
   namespace: string;
   user: string;
 }
 /**
  * POST /api/raft/timing: heartbeat and election timeout of one etcd member, or of all.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TimingRequest".
  */
 export interface TimingRequest {
+  /**
+   * @default null
+   */
   component?: string | null;
   election_ms: number;
   heartbeat_ms: number;
 }
 /**
  * ``results`` is empty if the cluster has not answered in time; its clock may be paused.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TryReply".
  */
 export interface TryReply {
   results: TryResult[];
 }
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TryResult".
- */
 export interface TryResult {
+  /**
+   * @default ""
+   */
   after: string;
+  /**
+   * @default ""
+   */
   before: string;
+  /**
+   * @default []
+   */
   conflicts: ConflictView[];
+  /**
+   * @default ""
+   */
   merged: string;
+  /**
+   * @default ""
+   */
   message: string;
   object: string;
   verb: "created" | "configured" | "unchanged" | "failed";
 }
 /**
  * POST /api/try: asks what applying a text would do, without doing it.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TryRequest".
  */
 export interface TryRequest {
+  /**
+   * @default ""
+   */
   before?: string;
+  /**
+   * @default null
+   */
   revision?: number | null;
   text: string;
 }

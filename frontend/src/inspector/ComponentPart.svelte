@@ -31,7 +31,7 @@
   <IgnoredSettings name={record.name} names={record.ignored} />
   <Facts>
     <dt>{t('inspect.state')}</dt>
-    <dd data-testid="inspector-state" class:text-red={state !== 'running'}>
+    <dd data-testid="inspector-state" class={{ 'text-red': state !== 'running' }}>
       {t(`state.${state}`)}{#if state === 'running' && record.leader !== null}<span class="muted">{' · '}</span>{raft ? t(`raft.${raft.role}`) : t(record.leader ? 'state.leader' : 'state.standby')}{/if}
     </dd>
     <dt>{t('inspect.since')}</dt>

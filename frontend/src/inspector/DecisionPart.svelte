@@ -19,8 +19,8 @@
   {#if pending && record.way_in}<p class="notice brass below-8" data-testid="pod-way-in">{wayInText(record.way_in)}</p>{/if}
   <ul class="grid gap-4 below-8">
     {#each rows as row (row.nodes[0])}
-      {@const name = row.nodes.length > 1 ? t('sched.many', { first: row.nodes[0]!, count: row.nodes.length - 1 }) : row.nodes[0]!}
-      <li class="grid items-center boxed gap-0-8 pad-6-8" class:winner={row.nodes.includes(record.selected ?? '')} class:refused={row.refusal !== null}>
+      {const name = $derived(row.nodes.length > 1 ? t('sched.many', { first: row.nodes[0]!, count: row.nodes.length - 1 }) : row.nodes[0]!)}
+      <li class={['grid items-center boxed gap-0-8 pad-6-8', { winner: row.nodes.includes(record.selected ?? ''), refused: row.refusal !== null }]}>
         <Icon name={row.refusal ? 'cross' : 'tick'} size={1} tone={row.refusal ? 'red-ink' : 'ok'} />
         <b class="break-anywhere weight-650" title={row.nodes.join(', ')}>{name}</b>
         <span class="total weight-650">{row.total ?? ''}</span>

@@ -61,7 +61,7 @@
   {#if shown.from > 0}<p class="muted more">{t('inspect.unseen', { count: shown.from })}</p>{/if}
   <ol class="grid relative">
     {#each steps.slice(shown.from, shown.to) as step, i (step.event)}
-      {@const kind = isStep(step, shown.from + i)}
+      {const kind = $derived(isStep(step, shown.from + i))}
       <li class={kind} aria-current={kind === 'step' ? 'step' : undefined}>
         <button class="grid items-start w-full text-start gap-8 rounded" onclick={() => open(step)} title="{clockText(step.t_ns)}  {eventTitle(step)}">
           <span class="dot centered circle"><Glyph protocol={step.protocol} size={1} hollow={kind === 'later'} /></span>

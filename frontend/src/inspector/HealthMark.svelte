@@ -13,7 +13,7 @@
 </script>
 
 {#if health !== 'ok'}
-  {@const word = t(`objects.health.${health}`)}
+  {const word = $derived(t(`objects.health.${health}`))}
   <span class="rigid {HEALTH_CLASS[health]}" role="img" aria-label={word} title={word}>
     <Icon name={health === 'failing' ? 'cross' : 'arc'} size={1} />
   </span>

@@ -24,7 +24,7 @@
 
 <ol class="grid gap-4" data-testid="history">
   {#each stories as story (story.id)}
-    {@const step = stepOf(story)}
+    {const step = $derived(stepOf(story))}
     <li>
       <button
         class="list-row grid text-start"
@@ -38,7 +38,7 @@
           <Icon name="again" size={1} />{clockText(beginOf(story)).slice(0, 8)}
         </span>
         <b class="break-anywhere">{localize(story.title)}</b>
-        <span class="keep-words" class:text-red={step.tone === 'bad'}>{localize(step.sentence)}</span>
+        <span class={['keep-words', { 'text-red': step.tone === 'bad' }]}>{localize(step.sentence)}</span>
       </button>
     </li>
   {:else}

@@ -31,10 +31,10 @@
   {#if !host.deleted}<section><FaultSliders host={name} /></section>{/if}
   <Facts>
     <dt>{t('inspect.state')}</dt>
-    <dd class:text-red={!host.up} data-testid="inspector-state">{t(host.up ? 'state.up' : host.deleted ? 'state.deleted' : 'state.down')}</dd>
+    <dd class={{ 'text-red': !host.up }} data-testid="inspector-state">{t(host.up ? 'state.up' : host.deleted ? 'state.deleted' : 'state.down')}</dd>
     {#if node}
       <dt>{t('inspect.node')}</dt>
-      <dd class:text-red={node.ready !== 'True'}>{node.ready === 'True' ? t('node.ready') : t('node.notReady')} <span class="muted">{ago(node.ready_since_ns)}</span></dd>
+      <dd class={{ 'text-red': node.ready !== 'True' }}>{node.ready === 'True' ? t('node.ready') : t('node.notReady')} <span class="muted">{ago(node.ready_since_ns)}</span></dd>
       {#if node.lease_renewed_ns !== null}<dt>{t('node.lease')}</dt><dd>{ago(node.lease_renewed_ns)}</dd>{/if}
       {#if node.zone}<dt>{t('node.zone')}</dt><dd class="mono" data-testid="inspector-zone">{node.zone}</dd>{/if}
       <dt>{t('node.cpu')}</dt>
@@ -54,7 +54,7 @@
       {#each components as component (component.id)}
         <li class="flex between gap-16">
           <button class="link" onclick={() => route.choose({ kind: 'component', id: component.id })}>{componentName(component)}</button>
-          <span class:text-red={component.state !== 'running'} class="muted">{t(`state.${component.state}`)}</span>
+          <span class={['muted', { 'text-red': component.state !== 'running' }]}>{t(`state.${component.state}`)}</span>
         </li>
       {/each}
     </ul>
@@ -64,7 +64,7 @@
       <h4>{t('inspect.pods')}</h4>
       <ul class="list grid gap-4">
         {#each pods as pod (pod.uid)}
-          {@const short = shortPodName(pod)}
+          {const short = $derived(shortPodName(pod))}
           <li class="flex between gap-16">
             <button class="link mono" onclick={() => route.choose({ kind: 'pod', id: pod.uid })}>{short.app}{short.suffix ? `-${short.suffix}` : ''}</button>
             <span class="muted">{pod.status}</span>

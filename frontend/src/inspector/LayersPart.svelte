@@ -20,10 +20,10 @@
       <summary>{t(`layer.${layer.name}`)}</summary>
       <Facts>
         {#each layer.facts as fact, i (i)}
-          {@const rule = fact.key === 'matched'}
-          {#if !rule || layer.facts[i - 1]?.key !== fact.key}<dt class:wide={rule}>{tryText(`layer.key.${fact.key}`, fact.key)}</dt>{/if}
-          <dd class="mono" class:wide={rule} class:leading-tight={rule} class:text-red={bad(fact.key)}>
-            {#if rule}{#each fact.text.split(CHAIN_OR_TARGET) as piece, at (at)}<span class:muted={at % 2 === 0} class:weight-600={at % 2 === 1}>{piece}</span>{/each}
+          {const rule = $derived(fact.key === 'matched')}
+          {#if !rule || layer.facts[i - 1]?.key !== fact.key}<dt class={{ wide: rule }}>{tryText(`layer.key.${fact.key}`, fact.key)}</dt>{/if}
+          <dd class={['mono', { wide: rule, 'leading-tight': rule, 'text-red': bad(fact.key) }]}>
+            {#if rule}{#each fact.text.split(CHAIN_OR_TARGET) as piece, at (at)}<span class={{ muted: at % 2 === 0, 'weight-600': at % 2 === 1 }}>{piece}</span>{/each}
             {:else}{fact.text}{/if}
             {#if fact.ns !== null}
               {#if fact.key === 'latency'}{durationText(fact.ns)}

@@ -75,7 +75,7 @@
   {:else if choice.kind === 'history'}<HistoryPart />
   {:else if choice.kind === 'problems'}<ProblemsPart />
   {:else if choice.kind === 'decision'}
-    {@const record = store.table('decision').get(choice.id)}
+    {const record = $derived(store.table('decision').get(choice.id))}
     {#if record}<DecisionPart {record} />{:else}<p class="muted">{t('inspect.gone')}</p>{/if}
   {/if}
 </div>

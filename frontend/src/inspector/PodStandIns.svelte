@@ -17,7 +17,7 @@
 </script>
 
 {#each notes as [name, note] (name)}
-  {@const image = pod.containers.find((each) => each.name === name)?.image}
+  {const image = $derived(pod.containers.find((each) => each.name === name)?.image)}
   <p class="notice keep-words" data-testid="pod-stand-in">
     <b class="mono">{name}</b>: {localize(note)}
     {#if image && access.may('images')}<button class="button small" onclick={() => defineImage(image)}>{t('deploy.image')}</button>{/if}

@@ -16,8 +16,9 @@
 {#if problems.length === 0}<p class="muted">{t('problems.none')}</p>{/if}
 <ul class="grid gap-16 one-column" data-testid="problems">
   {#each problems.slice(0, MOST) as { id, title, text, address, story, fault: injected } (id)}
-    {@const repair =
-      injected && !isMomentary(injected.fault) && undoOf({ ...injected.arguments, fault: injected.fault })}
+    {const repair = $derived(
+      injected && !isMomentary(injected.fault) && undoOf({ ...injected.arguments, fault: injected.fault }),
+    )}
     <li class="grid gap-6 one-column">
       <p class="leading-wide keep-words">{text ?? title}</p>
       <div class="flex wrapping gap-8">

@@ -17,13 +17,13 @@
 </script>
 
 {#if shown.value}
-  {@const { events, family, more_family } = shown.value}
+  {const { events, family, more_family } = $derived(shown.value)}
   {#if family.length > 1}
     <section data-testid="object-owners">
       <h3 class="muted below-8">{t('objects.owners')}</h3>
       <ul>
         {#each family as relative (relative.uid)}
-          <li class:line-left={relative.depth > 0} style:margin-left="{relative.depth * 0.75}rem">
+          <li class={{ 'line-left': relative.depth > 0 }} style:margin-left="{relative.depth * 0.75}rem">
             <RelativeLink {relative} isCurrent={relative.id === id} />
           </li>
         {/each}
@@ -37,7 +37,7 @@
       {#each expanded === id ? events : events.slice(0, FIRST_EVENTS) as event (event.id)}
         <li class="pad-4-0 break-anywhere">
           <p class="flex wrapping items-baseline gap-0-8">
-            <b class:text-amber={event.type !== 'Normal'}>
+            <b class={{ 'text-amber': event.type !== 'Normal' }}>
               {event.type === 'Normal' ? '' : `${event.type}: `}{event.reason}{event.count > 1
                 ? ` ×${event.count}`
                 : ''}

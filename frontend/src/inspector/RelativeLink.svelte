@@ -16,7 +16,7 @@
   oncontextmenu={(event) => openMenu(event, choiceOf(relative))}
 >
   <span class="muted">{relative.kind}</span>
-  <span class="mono tight break-anywhere" class:text-blue={!isCurrent}>{relative.name}</span>
+  <span class={['mono tight break-anywhere', { 'text-blue': !isCurrent }]}>{relative.name}</span>
   <span class="aligned gap-4 break-anywhere {HEALTH_CLASS[relative.health] || 'muted'}">
     <HealthMark health={relative.health} />{relative.summary}
   </span>

@@ -21,8 +21,8 @@
 </script>
 
 {#if rollout}
-  {@const { state, wanted, revisions, awaited } = rollout}
-  {@const ready = revisions.find((each) => each.is_current)?.ready ?? 0}
+  {const { state, wanted, revisions, awaited } = $derived(rollout)}
+  {const ready = $derived(revisions.find((each) => each.is_current)?.ready ?? 0)}
   <section class="column gap-6" style:--hue="var(--{LOOKS[state].hue})" data-testid="rollout" data-state={state}>
     <p class="aligned wrapping gap-0-8">
       <b class="hue aligned gap-6"><Icon name={LOOKS[state].icon} size={1} />{t(`rollout.${state}`)}</b>
@@ -39,8 +39,7 @@
       {#each revisions as revision (revision.id)}
         <li class="line-top">
           <button
-            class="list-row wrapping break-anywhere"
-            class:muted={!revision.is_current && revision.wanted === 0}
+            class={['list-row wrapping break-anywhere', { muted: !revision.is_current && revision.wanted === 0 }]}
             data-testid="revision-{revision.number}"
             onclick={() => route.choose({ kind: 'object', id: revision.id })}
           >

@@ -22,15 +22,15 @@
 
 <ol class="grid gap-4" data-testid="story">
   {#each lines as line, index (index)}
-    {@const opens = line.event > 0}
-    {@const isOpen = opens && open === keyOf(line)}
+    {const opens = $derived(line.event > 0)}
+    {const isOpen = $derived(opens && open === keyOf(line))}
     <li style:--hue={hueOf(line.tone)} data-testid="story-line" data-tone={line.tone}>
       <svelte:element this={opens ? 'button' : 'div'} role={opens ? 'button' : undefined} class="line grid w-full text-start rounded" aria-expanded={opens ? isOpen : undefined} onclick={opens ? () => (open = isOpen ? '' : keyOf(line)) : undefined}>
-        <span class="number centered circle weight-600" class:running={line.running}>{index + 1}</span>
+        <span class={['number centered circle weight-600', { running: line.running }]}>{index + 1}</span>
         <span class="flex between gap-8 muted"><span>{localize(line.actor)}</span><span class="nowrap">{took(line)}</span></span>
         <span class="weight-600 keep-words what">{localize(line.text)}</span>
         {#if line.end_ns > line.start_ns}
-          <span class="track relative"><i class="absolute" class:running={line.running} style:--start="{bars[index]!.start * 100}%" style:width="{bars[index]!.width * 100}%"></i></span>
+          <span class="track relative"><i class={['absolute', { running: line.running }]} style:--start="{bars[index]!.start * 100}%" style:width="{bars[index]!.width * 100}%"></i></span>
         {/if}
         {#if line.setting}<span class="mono break-anywhere setting">{localize(line.setting)}</span>{/if}
       </svelte:element>

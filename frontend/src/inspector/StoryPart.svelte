@@ -16,7 +16,7 @@
   {#each steps as step, index (index)}
     <li>
       <button class="list-row grid text-start" onclick={() => holding.show(story, index)}>
-        <b class:text-red={step.tone === 'bad'} class:text-ok={step.tone === 'ok'}>
+        <b class={{ 'text-red': step.tone === 'bad', 'text-ok': step.tone === 'ok' }}>
           {index + 1}
           {localize(step.title)}
         </b>

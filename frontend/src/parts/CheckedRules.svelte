@@ -15,6 +15,6 @@
 {#if judgement.checked.length > 1}
   <details>
     <summary>{t('rights.rules', { count: judgement.checked.length })}</summary>
-    <ol>{#each judgement.checked as check, i (i)}<li class:text-ok={check.allows}><span class="mono break-anywhere">{check.rule}</span> <span class="muted">{check.source}</span></li>{/each}</ol>
+    <ol>{#each judgement.checked as check, i (i)}<li class={{ 'text-ok': check.allows }}><span class="mono break-anywhere">{check.rule}</span> <span class="muted">{check.source}</span></li>{/each}</ol>
   </details>
 {/if}

@@ -4,7 +4,7 @@
 </script>
 
 <code class="mono">
-  {#each line.split(/(\s+)/) as part, number (number)}<span class:nowrap={number % 2 === 0 && part.length < 34}>
+  {#each line.split(/(\s+)/) as part, number (number)}<span class={{ nowrap: number % 2 === 0 && part.length < 34 }}>
       {part}
     </span>{/each}
 </code>

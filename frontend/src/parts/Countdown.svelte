@@ -13,11 +13,11 @@
 </script>
 
 {#if wait}
-  {@const length = (wait.due_ns - wait.from_ns) / 1e9}
-  {@const left = reserves ? length : Math.max(0, Math.min(length, wait.due_ns / 1e9 - store.second))}
-  {@const time = t('wait.seconds', { value: Math.floor(left) })}
-  {@const text = t(`wait.${wait.kind}`, { time })}
-  <span class="countdown nowrap weight-600" class:edge={onEdge} role="timer" aria-label={text} title="{text} · {localize(wait.setting)}" data-testid="countdown" data-kind={wait.kind}>
+  {const length = $derived((wait.due_ns - wait.from_ns) / 1e9)}
+  {const left = $derived(reserves ? length : Math.max(0, Math.min(length, wait.due_ns / 1e9 - store.second)))}
+  {const time = $derived(t('wait.seconds', { value: Math.floor(left) }))}
+  {const text = $derived(t(`wait.${wait.kind}`, { time }))}
+  <span class={['countdown nowrap weight-600', { edge: onEdge }]} role="timer" aria-label={text} title="{text} · {localize(wait.setting)}" data-testid="countdown" data-kind={wait.kind}>
     <i class="circle" style:--left="{(left / length) * 100}%"></i>{brief ? time : text}
   </span>
 {/if}

@@ -32,10 +32,8 @@
   }
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
 <div
-  class="no-phone absolute centered"
-  class:upright
+  class={['no-phone absolute centered', { upright }]}
   role="separator"
   tabindex="0"
   aria-orientation={upright ? 'vertical' : 'horizontal'}

@@ -6,7 +6,7 @@
   const shape = $derived(protocol ? SHAPES[PROTOCOLS[protocol].shape] : SHAPES.ring);
 </script>
 
-<svg class="block rigid" viewBox="-15 -15 30 30" style:width="{size}rem" style:height="{size}rem" style:color={colourOf(protocol)} class:hollow aria-hidden="true">
+<svg class={['block rigid', { hollow }]} viewBox="-15 -15 30 30" style:width="{size}rem" style:height="{size}rem" style:color={colourOf(protocol)} aria-hidden="true">
   <path d={shape} />
 </svg>
 

@@ -5,7 +5,7 @@
   const { name, size = 1.25, fill = false, tone, turn }: { name: IconName; size?: number; fill?: boolean; tone?: string; turn?: number } = $props();
 </script>
 
-<svg class="block rigid" viewBox="0 0 24 24" style:width="{size}rem" style:height="{size}rem" style:color={tone && `var(--${tone})`} style:rotate={turn && `${turn}deg`} class:fill aria-hidden="true" focusable="false">
+<svg class={['block rigid', { fill }]} viewBox="0 0 24 24" style:width="{size}rem" style:height="{size}rem" style:color={tone && `var(--${tone})`} style:rotate={turn && `${turn}deg`} aria-hidden="true" focusable="false">
   <path d={ICONS[name]} />
 </svg>
 

@@ -4,8 +4,8 @@
 </script>
 
 <button class="button" data-testid="language" title={t('top.language')} onclick={() => settings.switchLanguage()}>
-  <span class:on={settings.language === 'ko'} class="muted" lang="ko">{'한'}</span>
-  <span class:on={settings.language === 'en'} class="muted" lang="en">{'EN'}</span>
+  <span class={['muted', { on: settings.language === 'ko' }]} lang="ko">{'한'}</span>
+  <span class={['muted', { on: settings.language === 'en' }]} lang="en">{'EN'}</span>
 </button>
 
 <style>

@@ -9,7 +9,7 @@
   const ICONS = { good: 'tick', bad: 'cross', watch: 'eye' } as const;
 </script>
 
-<div class="toasts flex grow min-w-0 gap-4-8" class:column={settings.upright} role="log" aria-live="polite">
+<div class={['toasts flex grow min-w-0 gap-4-8', { column: settings.upright }]} role="log" aria-live="polite">
   {#each toasts.items as toast (toast.id)}
     <p class="{toast.tone} aligned min-w-0 gap-8 leading-tight break-anywhere rounded on-card-high" data-testid="toast">
       <Icon name={ICONS[toast.tone]} size={1.1} tone={toast.tone === 'bad' ? 'red-ink' : 'ok'} />

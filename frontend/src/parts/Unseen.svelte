@@ -16,4 +16,4 @@
   }
 </script>
 
-<div class="unseen grid" class:fig-last={isLast} aria-hidden="true" {@attach removeNames}>{@render children()}</div>
+<div class={['unseen grid', { 'fig-last': isLast }]} aria-hidden="true" {@attach removeNames}>{@render children()}</div>

@@ -67,10 +67,10 @@
 {/if}
 {#if player.starting === null && (playing || (step && player.source !== lessonSource))}
   <section
-    class="relative column gap-6 on-bar"
-    class:presenting={presentation.on}
-    class:slim={playing?.is_live && teaching.leads}
-    class:asks={question}
+    class={[
+      'relative column gap-6 on-bar',
+      { presenting: presentation.on, slim: playing?.is_live && teaching.leads, asks: question },
+    ]}
     data-testid="scene"
     data-state={step?.state}
     data-waits={step?.waits ?? false}
@@ -106,7 +106,7 @@
             {t('teach.partOf', { number: playing.part + 1, count: playing.lesson.parts.length })}
           </p>{/if}
         <div class="stack grid items-center">
-          <p class="say weight-650" class:title={isOpening} data-testid="scene-say" aria-live="polite">
+          <p class={['say weight-650', { title: isOpening }]} data-testid="scene-say" aria-live="polite">
             {question && !isAnswered
               ? localize(question.ask)
               : say || t('teach.preparing')}{#if playing && playing.result !== null && step?.waits}: <span
@@ -142,8 +142,8 @@
           {#if question.round > 1}<b class="block">{t('teach.round', { round: question.round })}</b>{/if}
         </p>
       {/if}
-      <p class="aligned gap-6 muted nowrap" class:no-phone={!isScene}>
-        <span class="flex" class:unseen={step?.waits !== false || step.state !== 'playing'}>
+      <p class={['aligned gap-6 muted nowrap', { 'no-phone': !isScene }]}>
+        <span class={['flex', { unseen: step?.waits !== false || step.state !== 'playing' }]}>
           <Icon name="play" fill size={1} />
         </span>{step && step.state !== 'playing' ? t(`scene.${step.state}`) : `${number + 1}/${count}`}
       </p>
@@ -169,7 +169,7 @@
         {/if}
       {/if}
       {#if question}<Options {question} {isAnswered} {alone} />{/if}
-      {#if question && !teaching.leads}<p class="muted" class:unseen={isAnswered} role="status">
+      {#if question && !teaching.leads}<p class={['muted', { unseen: isAnswered }]} role="status">
           {t(`teach.phone.${question.phase === 'voting' ? (question.round > 1 ? 'again' : 'voting') : 'closed'}`)}
         </p>{/if}
       {#if notes && settings.upright && question}
@@ -178,8 +178,7 @@
             <p class="notes scroll leading-wide" data-testid="lesson-notes">{notes}</p>
           </details>{/if}
       {:else if notes}<p
-          class="notes scroll leading-wide"
-          class:unseen={question && !isAnswered}
+          class={['notes scroll leading-wide', { unseen: question && !isAnswered }]}
           data-testid="lesson-notes"
         >
           {notes}

@@ -63,7 +63,7 @@
       <button class="button" aria-label="{t(exam.is_open ? 'class.close' : 'class.open')}: {localize(exam.title)}" data-testid="exam-toggle" onclick={() => toggle(exam)}>{t(exam.is_open ? 'class.close' : 'class.open')}</button>
     </div>
     {#if exam.rows.length > 0}
-      {@const open = exam.rows.filter(({ check }) => check).length}
+      {const open = $derived(exam.rows.filter(({ check }) => check).length)}
       <details>
         <summary data-testid="exam-count">{t('class.sittings', { count: exam.rows.length, working: working(exam) })}{#if open > 0}{' · '}<span class="text-amber">{t('class.notFinal', { count: open })}</span>{/if}</summary>
         <table class="table">

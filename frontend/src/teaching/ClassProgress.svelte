@@ -14,7 +14,7 @@
 <div class="grid gap-6 one-column" data-testid="class-progress">
   <p class="muted">{t('roster.count', { count, passed: roster?.rows.filter(({ is_passed }) => is_passed).length ?? 0 })}</p>
   {#each roster?.goals ?? [] as goal, index (goal.id)}
-    {@const claimed = roster?.rows.filter((row) => row.claimed.includes(goal.id)).length}
+    {const claimed = $derived(roster?.rows.filter((row) => row.claimed.includes(goal.id)).length)}
     <div class="goal grid items-center gap-12" data-testid="class-goal-{goal.id}">
       <span>{index + 1}. <Marked text={goal.text} />{#if goal === stuck}{' '}<span class="tag text-amber" data-testid="most-stuck">{t('roster.stuck', { count: goal.stuck })}</span>{/if}{#if claimed}{' '}<span class="muted nowrap" data-testid="class-claimed">({t('roster.claimedCount', { count: claimed })})</span>{/if}</span>
       <Meter share={goal.met / Math.max(1, count)} hue="ok" />

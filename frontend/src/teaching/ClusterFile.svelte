@@ -63,7 +63,7 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="listing mono scroll on-bar rounded" role="group" aria-label={t('teach.file')} tabindex="0" data-scrolls data-thing="file" bind:this={listing}>
       {#each file as line, index (index)}
-        <p class="relative" class:chosen={lines.includes(index)} class:muted={lines.length > 0 && !lines.includes(index)} data-testid="line-{index + 1}" data-chosen={lines.includes(index)}>
+        <p class={['relative', { chosen: lines.includes(index), muted: lines.length > 0 && !lines.includes(index) }]} data-testid="line-{index + 1}" data-chosen={lines.includes(index)}>
           {line.text}{#if line.things.length > 0 && presentation.hasControls}<button class="cover" aria-label={line.text} onclick={() => (lines = [index])}></button>{/if}
         </p>
       {/each}

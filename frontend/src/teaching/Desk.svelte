@@ -71,10 +71,10 @@
   <header class="aligned wrapping gap-24">
     <h1 class="grow text-24">{playing ? `${playing.part + 1}. ${localize(playing.lesson.parts[playing.part]!.title)}` : t('teach.desk')}</h1>
     {#if playing && desk}
-      {@const left = timeLeft(playing.lesson.parts, playing.part, usedS)}
+      {const left = $derived(timeLeft(playing.lesson.parts, playing.part, usedS))}
       <p>{t('teach.used')} <b class="clock" data-testid="time-used">{minutesText(usedS)}</b></p>
-      <p class:text-red={left.part < 0}>{t('teach.leftInPart')} <b class="clock">{minutesText(left.part)}</b></p>
-      <p class:text-red={left.lesson < 0}>{t('teach.left')} <b class="clock" data-testid="time-left">{minutesText(left.lesson)}</b></p>
+      <p class={{ 'text-red': left.part < 0 }}>{t('teach.leftInPart')} <b class="clock">{minutesText(left.part)}</b></p>
+      <p class={{ 'text-red': left.lesson < 0 }}>{t('teach.left')} <b class="clock" data-testid="time-left">{minutesText(left.lesson)}</b></p>
     {/if}
     <LanguageButton />
   </header>
@@ -96,11 +96,11 @@
           <section class="card column gap-8" data-testid="desk-votes">
             <h2 class="muted text-16">{t('teach.count', { count: question.count })}{#if access.view.is_class}{' · '}{t('teach.pages', { count: desk.pages })}{/if}{' · '}{t(`teach.phase.${question.phase}`)}</h2>
             {#each question.options as option, index (index)}
-              <p class="aligned gap-12" class:text-ok={option.right}>
+              <p class={['aligned gap-12', { 'text-ok': option.right }]}>
                 <b>{letterOf(index)}</b><span class="grow">{localize(option.text)}</span>
                 {#each desk.split as counts, round (round)}
                   {#if isOpen && (!access.view.is_class || teaching.own) && round === desk.split.length - 1}<input type="number" min="0" max="2000" data-hands {@attach showing(counts[index]!)} aria-label="{letterOf(index)}: {t('teach.hands')}" oninput={count} />
-                  {:else}{#if round > 0}<span class="muted">→</span>{/if}<b class="clock" class:muted={round < desk.split.length - 1} data-testid="split-{index}-{round}">{counts[index]}</b>{/if}
+                  {:else}{#if round > 0}<span class="muted">→</span>{/if}<b class={['clock', { muted: round < desk.split.length - 1 }]} data-testid="split-{index}-{round}">{counts[index]}</b>{/if}
                 {/each}
                 {#if option.has_branch}<button class="button" onclick={() => teaching.send('branch', { number: index })}>{t('teach.instead')}</button>{/if}
               </p>

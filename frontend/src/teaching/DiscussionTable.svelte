@@ -18,7 +18,7 @@
 </script>
 
 <Fitted content={table} label={localize(table.title)} most={table.columns.length > 3 ? 1.15 : 1.4}>
-  <table class="w-full" class:presenting={presentation.on} data-testid="lesson-table" data-thing="table">
+  <table class={['w-full', { presenting: presentation.on }]} data-testid="lesson-table" data-thing="table">
     <thead>
       <tr>
         <th class="muted weight-500 text-start">
@@ -28,7 +28,7 @@
     </thead>
     <tbody>
       {#each table.rows as row, number (number)}
-        {@const isTried = row.results.length > 0}
+        {const isTried = $derived(row.results.length > 0)}
         <tr data-testid="row-{number}" data-tried={isTried}>
           <th class="relative text-start weight-650">
             {localize(row.title)}
@@ -43,12 +43,14 @@
               </button>{/if}
           </th>
           {#each row.guesses as guess, column (column)}
-            {@const result = row.results[column]}
-            {@const lasted = result === false ? row.lasted_s[column] : 0}
+            {const result = $derived(row.results[column])}
+            {const lasted = $derived(result === false ? row.lasted_s[column] : 0)}
             <td
               data-column={localize(table.columns[column]!)}
-              class="relative text-center rounded tinted"
-              class:surprise={isTried && guess !== null && guess !== result}
+              class={[
+                'relative text-center rounded tinted',
+                { surprise: isTried && guess !== null && guess !== result },
+              ]}
               style:--hue="var(--{isTried ? (result ? 'ok' : lasted ? 'amber' : 'red-ink') : 'line-strong'})"
               data-result={result}
             >
@@ -61,7 +63,7 @@
                       <path d={result ? 'M4 13l5 5L20 7' : 'M6 6l12 12M18 6L6 18'} />
                     </svg><span class="sr">{word(result)}</span>
                   </span>{/if}
-                {#if guess !== null && guess !== result}<span class="block" class:text-amber={isTried}>
+                {#if guess !== null && guess !== result}<span class={['block', { 'text-amber': isTried }]}>
                     {t('teach.guess', { guess: word(guess) })}
                   </span>{:else if !isTried}<span class="centered muted"><Icon name="question" size={1.5} /></span>{/if}
               </div>

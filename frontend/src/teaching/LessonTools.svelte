@@ -21,7 +21,7 @@
   const others = $derived(LESSON_KEYS.slice(2, teaching.isDesk ? 5 : undefined).filter(({ word }) => (word !== 'teach.again' || playing.question) && (word !== 'teach.leave' || access.may('server')) && (word !== 'access.invite' || (access.view.is_class && access.may('present')))));
 </script>
 
-<div class="flex items-center gap-8" class:wrapping={!settings.phone} class:floating={!isInline} class:on-bar={!isInline} data-stays>
+<div class={['flex items-center gap-8', { wrapping: !settings.phone, floating: !isInline, 'on-bar': !isInline }]} data-stays>
   {#if hasRoom}
     <Dropdown class="button min-w-0" label="{localize(playing.lesson.parts[playing.part]!.title)}: {t('teach.parts')}" testid="lesson-parts" opens="above-end">
       {#snippet face()}<span class="clip">{settings.upright ? `${playing.part + 1}/${playing.lesson.parts.length}` : localize(playing.lesson.parts[playing.part]!.title)}</span><Icon name="chevron" size={1} />{/snippet}

@@ -32,23 +32,23 @@
 
 <ol class="grid gap-8" data-testid="options" data-phase={question.phase} data-keeps-following>
   {#each question.options as option, index (index)}
-    {@const right = isAnswered ? option.right : null}
-    <li class="relative column gap-4 rounded-card tinted pad-6-8" class:own={own === index} style:--hue="var(--{right ? 'ok' : right === false ? 'line-strong' : own === index ? 'brass' : 'blue'})" data-testid="option-{index}" data-right={right} data-own={own === index}>
+    {const right = $derived(isAnswered ? option.right : null)}
+    <li class={['relative column gap-4 rounded-card tinted pad-6-8', { own: own === index }]} style:--hue="var(--{right ? 'ok' : right === false ? 'line-strong' : own === index ? 'brass' : 'blue'})" data-testid="option-{index}" data-right={right} data-own={own === index}>
       <p class="aligned gap-8 weight-650 text-20 leading-tight">
-        <b class="letter centered rigid rounded" class:on-brass={own === index}>{letterOf(index)}</b>
+        <b class={['letter centered rigid rounded', { 'on-brass': own === index }]}>{letterOf(index)}</b>
         <span class="grow">{localize(option.text)}</span>
         {#if !alone && question.phase !== 'closed' && totals.length > 0}<span class="text-blue nowrap" title={t('teach.count', { count: option.votes.at(-1)! })}>{option.votes.join(' → ')}</span>{/if}
-        {#if question.phase === 'playing' || question.phase === 'answered'}<span class="flex" class:unseen={right === null}><Icon name={right ? 'tick' : 'cross'} size={1.6} tone={right ? 'ok' : 'red-ink'} /><span class="sr">{t(right ? 'teach.right' : 'teach.wrong')}</span></span>{/if}
+        {#if question.phase === 'playing' || question.phase === 'answered'}<span class={['flex', { unseen: right === null }]}><Icon name={right ? 'tick' : 'cross'} size={1.6} tone={right ? 'ok' : 'red-ink'} /><span class="sr">{t(right ? 'teach.right' : 'teach.wrong')}</span></span>{/if}
       </p>
       {#if !alone && question.phase === 'closed'}
         {#each option.votes as count, round (round)}
           <p class="aligned gap-8 leading-tight" data-testid="votes-{index}-{round}">
             {#if totals.length > 1}<span class="muted nowrap">{t('teach.round', { round: round + 1 })}</span>{/if}
-            <span class="grow"><i class="bar block rounded-small" class:earlier={round < totals.length - 1} style:width="{(100 * count) / Math.max(1, totals[round]!)}%"></i></span><b>{count}</b>
+            <span class="grow"><i class={['bar block rounded-small', { earlier: round < totals.length - 1 }]} style:width="{(100 * count) / Math.max(1, totals[round]!)}%"></i></span><b>{count}</b>
           </p>
         {/each}
       {/if}
-      {#if option.why}<p class="leading-tight" class:unseen={!isAnswered}>{localize(option.why)}</p>{/if}
+      {#if option.why}<p class={['leading-tight', { unseen: !isAnswered }]}>{localize(option.why)}</p>{/if}
       {#if isAnswered && option.has_branch && teaching.leads && presentation.hasControls}
         <button class="button" data-stays data-testid="instead-{index}" onclick={() => teaching.send('branch', { number: index })}><Icon name="branch" size={1} />{t('teach.instead')}</button>
       {/if}

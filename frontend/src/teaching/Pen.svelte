@@ -13,7 +13,7 @@
 
 <svelte:window onpointermove={move} />
 
-<svg class="h-full w-full" class:no-pointer={teaching.tool === 'pointer'} data-testid="pen" aria-hidden="true" onpointerdown={({ clientX: x, clientY: y }) => lines.push(`M${x} ${y}h0`)}>
+<svg class={['h-full w-full', { 'no-pointer': teaching.tool === 'pointer' }]} data-testid="pen" aria-hidden="true" onpointerdown={({ clientX: x, clientY: y }) => lines.push(`M${x} ${y}h0`)}>
   {#each lines as line, index (index)}<path d={line} />{/each}
   {#if at}<circle cx={at.x} cy={at.y} r={teaching.tool === 'pen' ? 5 : 14} />{/if}
 </svg>

@@ -68,15 +68,15 @@
         <thead><tr><th>{t('roster.who')}</th><th>{t('exercise.goals')}</th><th>{t('roster.hints')}</th><th><span class="sr">{t('roster.show')}</span></th></tr></thead>
         <tbody>
           {#each roster.rows as row (row.student)}
-            {@const name = studentName(row)}
+            {const name = $derived(studentName(row))}
             <tr data-testid="roster-row">
               <td>{name}</td>
               <td>
                 <span class="aligned wrapping gap-4">
                   {#each roster.goals as { id }, index (id)}
-                    {@const isMet = row.met.includes(id)}
-                    {@const isClaimed = row.claimed.includes(id)}
-                    <span class="disc text-16" class:text-ok={isMet} style:--hue={isMet ? 'var(--ok)' : null} role="img" aria-label="{index + 1}: {t(isMet ? 'exercise.goal.met' : isClaimed ? 'roster.claimed' : 'exercise.goal.unmet')}">{#if isMet}<Icon name="tick" size={1} />{:else}{isClaimed ? '?' : index + 1}{/if}</span>
+                    {const isMet = $derived(row.met.includes(id))}
+                    {const isClaimed = $derived(row.claimed.includes(id))}
+                    <span class={['disc text-16', { 'text-ok': isMet }]} style:--hue={isMet ? 'var(--ok)' : null} role="img" aria-label="{index + 1}: {t(isMet ? 'exercise.goal.met' : isClaimed ? 'roster.claimed' : 'exercise.goal.unmet')}">{#if isMet}<Icon name="tick" size={1} />{:else}{isClaimed ? '?' : index + 1}{/if}</span>
                   {/each}
                   {#if row.is_passed}<b class="text-ok">{t('exercise.card.passed')}</b>{:else if row.has_broken_rule}<b class="text-red">{t('roster.broken')}</b>{/if}
                   {#if row.check}<span class={row.check === 'differs' ? 'text-red' : 'muted'} title={t(`roster.${row.check}Hint`)} data-testid="roster-check">{t(`roster.${row.check}`)}</span>{/if}

@@ -59,7 +59,7 @@
 </script>
 
 {#if presentation.hasControls || settings.phone || !playing}
-  <div class="tools flex wrapping items-center gap-8 on-bar" class:floating={presentation.on && playing} data-stays>
+  <div class={['tools flex wrapping items-center gap-8 on-bar', { floating: presentation.on && playing }]} data-stays>
     {#if playing && !isLive && lessonSource.playback && presentation.hasControls}<div class="scrubber">
         <Scrubber playback={lessonSource.playback} />
       </div>{/if}
@@ -76,9 +76,8 @@
     </button>
     {#if playing || (isLive && !store.live)}
       <button
-        class="button"
+        class={['button', { primary: next !== 'scene.hurry' }]}
         data-need={need}
-        class:primary={next !== 'scene.hurry'}
         title={t('scene.key.next')}
         data-testid={next === 'scene.hurry' ? 'scene-hurry' : 'scene-next'}
         onclick={() => attempt(player.move(1))}
@@ -87,18 +86,16 @@
       </button>
     {:else if access.may('server')}
       <button
-        class="button"
+        class={['button', { primary: step.state === 'failed' }]}
         data-need={need}
-        class:primary={step.state === 'failed'}
         data-testid="scene-again"
         onclick={() => start(step.scene)}
       >
         <Icon name="restart" fill size={1} />{t('scenes.again')}
       </button>
       {#if following}<button
-          class="button"
+          class={['button', { primary: step.state === 'done' }]}
           data-need={need}
-          class:primary={step.state === 'done'}
           title={localize(following.title)}
           data-testid="scene-following"
           onclick={() => start(following.id)}

@@ -16,11 +16,11 @@
 {#if access.view.is_class}
   {#if role === 'presenter'}
     <button class="button" data-testid="invite" aria-label="{t('access.presenter')}: {t('access.invite')}" title={t('access.invite')} onclick={() => (access.inviting = true)}>
-      <Icon name="code" /><span class:sr={narrow} data-testid="role">{t('access.presenter')}</span>
+      <Icon name="code" /><span class={{ sr: narrow }} data-testid="role">{t('access.presenter')}</span>
     </button>
   {:else}
     <button class="button" data-testid="follow" aria-pressed={access.following} aria-label="{who}: {followText}" title={followText} onclick={() => (access.following = !access.following)}>
-      <Icon name="eye" /><span class:sr={narrow} data-testid="role">{who}</span>
+      <Icon name="eye" /><span class={{ sr: narrow }} data-testid="role">{who}</span>
     </button>
     {#if !settings.phone && !route.isExercises}<JoinButton />{/if}
   {/if}

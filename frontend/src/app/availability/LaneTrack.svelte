@@ -21,11 +21,14 @@
     style:width="{pixelOf(lane.toNs) - pixelOf(lane.fromNs)}px"
   ></i>
   {#each lane.downtimes as downtime (downtime.id)}
-    {@const pixels = pixelOf(downtime.until_ns ?? lane.toNs) - pixelOf(downtime.from_ns)}
+    {const pixels = $derived(pixelOf(downtime.until_ns ?? lane.toNs) - pixelOf(downtime.from_ns))}
     <span
-      class="downtime {toneOf(downtime)} centered absolute nowrap overflow-hidden weight-600 rounded-small"
-      class:hollow={downtime.because !== '' || downtime.is_starting}
-      class:starting={downtime.is_starting}
+      class={[
+        'downtime',
+        toneOf(downtime),
+        'centered absolute nowrap overflow-hidden weight-600 rounded-small',
+        { hollow: downtime.because !== '' || downtime.is_starting, starting: downtime.is_starting },
+      ]}
       style:left="{pixelOf(downtime.from_ns)}px"
       style:width="{pixels}px"
       title={wordsOf(downtime)}

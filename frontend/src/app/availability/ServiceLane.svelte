@@ -32,8 +32,7 @@
 <svelte:element
   this={isStill ? 'div' : 'button'}
   role={isStill ? 'img' : undefined}
-  class="lane grid items-center"
-  class:earlier={lane.isEarlier}
+  class={['lane grid items-center', { earlier: lane.isEarlier }]}
   aria-label={[name, ...lane.downtimes.slice(-1).map((each) => wordingsOf(lane, each)[0])].join(': ')}
   data-testid="lane-{lane.isEarlier ? 'earlier-' : ''}{lane.service}"
   onclick={isStill ? undefined : open}

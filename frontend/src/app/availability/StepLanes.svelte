@@ -38,11 +38,13 @@
 {#if outages && crowdedIn !== occasion}
   <section class="lanes grid pad-4-8" aria-label={t('service.lanes')} data-testid="step-lanes" {@attach watchPicture}>
     {#each outages.lanes as lane (lane.service)}
-      {@const sofar = now.find(({ service }) => service === lane.service) ?? {
-        ...lane,
-        toNs: lane.fromNs,
-        downtimes: [],
-      }}
+      {const sofar = $derived(
+        now.find(({ service }) => service === lane.service) ?? {
+          ...lane,
+          toNs: lane.fromNs,
+          downtimes: [],
+        },
+      )}
       <ServiceLane lane={{ ...sofar, name: `Service ${lane.name}` }} window={outages.window} isStill />
     {/each}
   </section>

@@ -65,10 +65,7 @@
 <svelte:window onpointerdown={press} onkeydowncapture={keys} onhashchange={close} />
 
 <div
-  class="popup at-click gap-6"
-  class:wide={isWide}
-  class:corner={isInCorner}
-  class:docked={isDocked}
+  class={['popup at-click gap-6', { wide: isWide, corner: isInCorner, docked: isDocked }]}
   role="dialog"
   aria-label={label}
   data-testid="click"
@@ -79,7 +76,7 @@
 >
   <div class="head aligned gap-8">
     <Icon name={SIGNS[click.state][0]} size={1.1} tone={SIGNS[click.state][1]} />
-    <b class="clip grow weight-650" class:sr={isDocked && line}>
+    <b class={['clip grow weight-650', { sr: isDocked && line }]}>
       {[label, command?.of.split('/').slice(1).at(-1)].filter(Boolean).join(' · ')}
     </b>
     {#if isSlow && click.progress}<button class="button small" data-testid="click-stop" onclick={() => click.stop()}>
@@ -99,8 +96,7 @@
     {:else if output}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <pre
-        class="mono scroll"
-        class:text-red={click.state === 'failed'}
+        class={['mono scroll', { 'text-red': click.state === 'failed' }]}
         tabindex="0"
         data-testid="click-output"
         bind:this={printed}>{output}</pre>

@@ -66,10 +66,9 @@
   {#if neighbours.length > 1}
     <div class="flex wrapping gap-4 pad-4-0 line-bottom" role="group">
       {#each neighbours as each, number (number)}
-        {@const isShown = each.subject.id === subject.id}
+        {const isShown = $derived(each.subject.id === subject.id)}
         <button
-          class="button small"
-          class:primary={isShown}
+          class={['button small', { primary: isShown }]}
           role="menuitemradio"
           aria-checked={isShown}
           data-testid="menu-of-{each.name}"

@@ -66,7 +66,7 @@
         <rect class="host side-{side}" x={left} y={top} width={right - left} height={bottom - top} rx="12" data-testid="cut-side-{side}" data-name={name} />
       {/each}
     {/each}
-    <line x1={from.x} y1={from.y} x2={to.x} y2={to.y} class:certain={cut !== null} />
+    <line x1={from.x} y1={from.y} x2={to.x} y2={to.y} class={{ certain: cut !== null }} />
   {/if}
 </svg>
 <p class="hint weight-600 absolute no-pointer on-card-high pad-6-16" role="status">

@@ -91,10 +91,10 @@
           {#each components as item (item.id)}<option value={item.id}>{item.id}</option>{/each}
         </optgroup>
       </select>
-      <button class="button" class:on={faultPanel.cutting} aria-pressed={faultPanel.cutting} data-testid="draw-cut" title={t('faults.drawHint')} onclick={() => faultPanel.cut()}><Icon name="cut" size={1.1} />{t('faults.draw')}</button>
+      <button class={['button', { on: faultPanel.cutting }]} aria-pressed={faultPanel.cutting} data-testid="draw-cut" title={t('faults.drawHint')} onclick={() => faultPanel.cut()}><Icon name="cut" size={1.1} />{t('faults.draw')}</button>
     </label>
     {#each actions as action (action.id)}
-      <button class="card fault grid items-center text-start leading-wide" class:danger={action.danger} data-testid="fault-{action.id}" title={action.hint} onclick={(event) => activate(action, anchorOf(event))}>
+      <button class={['card fault grid items-center text-start leading-wide', { danger: action.danger }]} data-testid="fault-{action.id}" title={action.hint} onclick={(event) => activate(action, anchorOf(event))}>
         <Icon name={action.icon} size={1.2} />
         <b>{action.label}</b>
         {#if action.hint && choice}<span class="muted">{action.hint}</span>{/if}

@@ -86,7 +86,7 @@
     {/each}
   </div>
   {#snippet actions()}
-    <p class="grow" class:muted={!problem} class:text-red={problem} role="status">{problem || (isBusy ? t('inspect.loading') : t(found.length > MOST ? 'find.many' : 'find.count', { count: found.length }))}</p>
+    <p class={['grow', { muted: !problem, 'text-red': problem }]} role="status">{problem || (isBusy ? t('inspect.loading') : t(found.length > MOST ? 'find.many' : 'find.count', { count: found.length }))}</p>
     <button class="button" onclick={() => (dialogs.finder = false)}>{t('share.close')}</button>
   {/snippet}
 </Dialog>

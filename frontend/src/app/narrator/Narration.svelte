@@ -48,10 +48,10 @@
 </script>
 
 <section
-  class="narrator relative grid items-center line-top on-bar"
-  class:presenting={presentation.on}
-  class:upright={settings.upright}
-  class:flat={settings.phone && !settings.upright}
+  class={[
+    'narrator relative grid items-center line-top on-bar',
+    { presenting: presentation.on, upright: settings.upright, flat: settings.phone && !settings.upright },
+  ]}
   aria-label={t('narrator.label')}
   data-testid="narrator"
 >

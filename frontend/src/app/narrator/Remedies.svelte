@@ -56,8 +56,7 @@
 {/if}
 {#if narrator.problems > 0 && access.may('why')}
   <button
-    class="button danger"
-    class:notice={narrator.notice}
+    class={['button danger', { notice: narrator.notice }]}
     data-testid="open-problems"
     onclick={() => route.choose({ kind: 'problems', id: 'all' })}
   >

@@ -34,8 +34,7 @@
 
 {#if story}
   <div
-    class="aligned gap-6"
-    class:shared={toolsAreInStrip()}
+    class={['aligned gap-6', { shared: toolsAreInStrip() }]}
     data-testid="story-strip"
     data-story={story.whole.id}
     data-ending={story.isEnding}
@@ -50,8 +49,7 @@
       <span class="previous flex"><Icon name="chevron" size={1.2} /></span>
     </button>
     <button
-      class="button square"
-      class:primary={isHeld()}
+      class={['button square', { primary: isHeld() }]}
       hidden={!presentation.on}
       aria-label={t('story.hold')}
       title={t('story.hold')}
@@ -77,9 +75,9 @@
       bind:clientWidth={width}
     >
       {#each steps as step, index (index)}
-        {@const isShown = index === story.index}
+        {const isShown = $derived(index === story.index)}
         {#if isShown || (!settings.phone && index >= numbered - (steps.length - 1))}
-          <li class:rigid={!settings.phone} class="flex min-w-0">
+          <li class={['flex min-w-0', { rigid: !settings.phone }]}>
             <button
               class="button step min-w-0"
               aria-current={isShown ? 'step' : undefined}
@@ -88,7 +86,7 @@
               onclick={() => holding.show(story.whole, index)}
             >
               <b class="text-brass">{index + 1}</b>
-              <span class="clip" class:sr={index < numbered && !isShown}>{localize(step.title)}</span>
+              <span class={['clip', { sr: index < numbered && !isShown }]}>{localize(step.title)}</span>
             </button>
           </li>
         {/if}
@@ -98,8 +96,8 @@
         </li>{/if}
     </ol>
     {#each PANELS as { kind, word, icon } (kind)}
-      {@const isOpen = route.choice?.kind === kind}
-      {@const toggle = () => route.choose(isOpen ? null : { kind, id: 'all' })}
+      {const isOpen = $derived(route.choice?.kind === kind)}
+      {const toggle = $derived(() => route.choose(isOpen ? null : { kind, id: 'all' }))}
       {#if settings.phone || toolsAreInStrip()}
         <IconButton {icon} label={t(word)} aria-pressed={isOpen} data-testid="open-{kind}" onclick={toggle} />
       {:else}

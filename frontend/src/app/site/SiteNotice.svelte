@@ -55,7 +55,7 @@
     </p>
   </div>
 {:else if isNeeded && (now.phase !== 'live' || isBusy || site.isBlocked || site.missing)}
-  <p class="note low aligned gap-12 pad-6-16" class:wrapping={children} class:high={isAwaited} role="status" data-testid="site-loading">
+  <p class={['note low aligned gap-12 pad-6-16', { wrapping: children, high: isAwaited }]} role="status" data-testid="site-loading">
     {#if site.missing}<span class="break-anywhere" data-testid="site-missing">{t('site.missing', { reason: downloadText(site.missing) })}</span>
     {:else if site.isBlocked}<span>{t('site.blocked')}</span>
     {:else}<span>{starting ?? t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')} {site.showsOpening && !route.isExercises ? t('site.opening') : ''}</span>{/if}

@@ -44,11 +44,10 @@
 </script>
 
 {#snippet button(group: Group, action: Action, look = 'button small')}
-  {@const id = testId(group, action.id)}
-  {@const isStepper = action.place === 'stepper'}
+  {const id = $derived(testId(group, action.id))}
+  {const isStepper = $derived(action.place === 'stepper')}
   <button
-    class={look}
-    class:danger={action.danger}
+    class={[look, { danger: action.danger }]}
     {role}
     aria-label={isStepper ? `${action.label} ${action.command?.face}` : undefined}
     title={isStepper ? action.label : action.hint || undefined}
@@ -67,7 +66,7 @@
 {/snippet}
 
 {#snippet row(group: Group, usual: Action[], rest: 'more' | 'more-faults', stepper: Action[] = [])}
-  {@const [id, others] = [testId(group, rest), at(group, rest)] as const}
+  {const [id, others] = $derived([testId(group, rest), at(group, rest)] as const)}
   {#if usual.length + others.length + stepper.length > 0}
     <div class="row flex wrapping gap-4">
       {#if stepper.length > 0}<div class="joined">
@@ -76,8 +75,7 @@
       {#each usual as action (action.id)}{@render button(group, action)}{/each}
       {#if others.length > 0}
         <button
-          class="button small"
-          class:danger={rest !== 'more'}
+          class={['button small', { danger: rest !== 'more' }]}
           {role}
           aria-expanded={unfolded === id}
           data-testid={id}
@@ -110,9 +108,10 @@
   {:else if isLoading}<p class="muted">{t('inspect.loading')}</p>
   {:else if isMenu ? about || groups[0]!.actions.some(({ command, hint }) => command ?? hint) : previewed?.command?.line}
     <div
-      class="preview on-chip rounded pad-4-8"
-      class:floating={!isMenu}
-      class:no-phone={!isMenu || groups.length > 1 || !about}
+      class={[
+        'preview on-chip rounded pad-4-8',
+        { floating: !isMenu, 'no-phone': !isMenu || groups.length > 1 || !about },
+      ]}
     >
       <p data-testid="command-preview">
         {#if previewed?.command?.line}<CommandText line={previewed.command.line} />{:else}<span class="muted">

@@ -15,7 +15,7 @@
 
 <div class="grid gap-8" data-need="faults">
   {#each definitions.faultsOf(targets) as definition (definition.name)}
-    {@const amount = amountOf(definition)}
+    {const amount = $derived(amountOf(definition))}
     {#if amount}
       <Slider
         label={fillWords(definition.action)}

@@ -38,7 +38,7 @@
   }
 </script>
 
-<label class="grid items-center gap-8" class:set={steps[nearest] !== usual}>
+<label class={['grid items-center gap-8', { set: steps[nearest] !== usual }]}>
   <span>{label}</span>
   <input class="w-full"
     type="range"

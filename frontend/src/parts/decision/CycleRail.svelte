@@ -24,8 +24,8 @@
 <div class="rail aligned gap-16">
   <ol class="flex grow min-w-0" aria-label={t('sched.cycle')} data-testid="cycle">
     {#each player.steps as step, i (step.name)}
-      {@const plugins = pluginsAt(step.name)}
-      <li class="min-w-0 relative" class:past={i < player.index || player.seen?.over} class:now={i === player.index && !player.seen?.over} class:bare={plugins?.length === 0} class:bad={step.name === 'Refused' || step.name === 'Failed'}>
+      {const plugins = $derived(pluginsAt(step.name))}
+      <li class={['min-w-0 relative', { past: i < player.index || player.seen?.over, now: i === player.index && !player.seen?.over, bare: plugins?.length === 0, bad: step.name === 'Refused' || step.name === 'Failed' }]}>
         <button class="grid w-full relative muted tight gap-2 leading-tight justify-center rounded" onclick={() => player.goTo(i)} title={title(step.name)} aria-current={i === player.index ? 'step' : undefined} data-testid="step-{step.name}">
           <span class="dot relative on-ground circle" aria-hidden="true"></span>
           <span class="word">{t(`sched.step.${step.name}`)}</span>

@@ -78,7 +78,7 @@
 <!-- Scrollable, so it must be focusable. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="wrap scroll shrink" role="region" tabindex="0" aria-label={t('sched.title')} bind:clientWidth={roomPx}>
-  <table class="row-table" data-testid="decision-matrix" class:unscored={!scoring} class:folded class:stacked={isStacked} style:min-width="{isStacked ? 0 : folded ? foldedRem : neededRem}rem" style:--parts={filters.length + 1.5 * scorers.length} style:--row="{!scoring ? 2.9 : low ? 2.6 : rows.length <= 6 ? 4.2 : rows.length <= 10 ? 3.5 : 3.1}rem">
+  <table class={['row-table', { unscored: !scoring, folded, stacked: isStacked }]} data-testid="decision-matrix" style:min-width="{isStacked ? 0 : folded ? foldedRem : neededRem}rem" style:--parts={filters.length + 1.5 * scorers.length} style:--row="{!scoring ? 2.9 : low ? 2.6 : rows.length <= 6 ? 4.2 : rows.length <= 10 ? 3.5 : 3.1}rem">
     <colgroup>
       <col class="node" />
       {#each columns as filter (filter.plugin)}<col class="filter" />{/each}
@@ -87,9 +87,9 @@
     <thead>
       <tr class="groups">
         <th rowspan="2" scope="col" class="node">{t('sched.node')}</th>
-        <th class="group" class:now={seen.step === 'Filter' || seen.step === 'PreFilter'} colspan={columns.length} scope="colgroup">{t('sched.filters')}</th>
+        <th class={['group', { now: seen.step === 'Filter' || seen.step === 'PreFilter' }]} colspan={columns.length} scope="colgroup">{t('sched.filters')}</th>
         {#if scoring}
-          <th class="group first" class:now={['PreScore', 'Score', 'Normalize', 'Sum'].includes(seen.step)} colspan={scorers.length} scope="colgroup">{t('sched.scores')}</th>
+          <th class={['group first', { now: ['PreScore', 'Score', 'Normalize', 'Sum'].includes(seen.step) }]} colspan={scorers.length} scope="colgroup">{t('sched.scores')}</th>
           <th rowspan="2" scope="col" class="right">{t('sched.total')}</th>
         {:else}
           <th rowspan="2" scope="col" class="help first">{t('sched.help')}</th>
@@ -98,14 +98,14 @@
       <tr class="names">
         {#if folded}<th class="tight leading-tight"></th>{:else}{#each filters as filter (filter.plugin)}<th class="plugin tight leading-tight" scope="col" title={filter.plugin}>{pluginText(filter.plugin)}<span class="sr">{filter.plugin}</span></th>{/each}{/if}
         {#each scorers as scorer, i (scorer.plugin)}
-          <th class="plugin tight leading-tight" class:first={i === 0} scope="col" title={scorer.plugin}>{pluginText(scorer.plugin)}<span class="sr">{scorer.plugin}</span> <span class="block nowrap text-{seen.step === 'Sum' ? 'brass' : 'ink'}">{t('sched.weight', { weight: scorer.weight })}</span></th>
+          <th class={['plugin tight leading-tight', { first: i === 0 }]} scope="col" title={scorer.plugin}>{pluginText(scorer.plugin)}<span class="sr">{scorer.plugin}</span> <span class="block nowrap text-{seen.step === 'Sum' ? 'brass' : 'ink'}">{t('sched.weight', { weight: scorer.weight })}</span></th>
         {/each}
       </tr>
     </thead>
     <tbody>
       {#each rows as row (row.nodes[0])}
-        {@const refused = refusedNow(row)}
-        <tr class:winner={wins(row)} class:tied={ties(row) && !wins(row)} class:refused data-testid="row-{row.nodes[0]}" data-selected={row.nodes.includes(decision.selected ?? '')} animate:glide={{ duration: moves() }}>
+        {const refused = $derived(refusedNow(row))}
+        <tr class={{ winner: wins(row), tied: ties(row) && !wins(row), refused }} data-testid="row-{row.nodes[0]}" data-selected={row.nodes.includes(decision.selected ?? '')} animate:glide={{ duration: moves() }}>
           <th scope="row" class="node break-anywhere leading-tight" title={row.nodes.join(', ')}>
             {#if wins(row)}<Icon name="star" size={1} fill />{/if}{#if onnode}<button class="name" title={t('sched.toText')} onclick={() => onnode(row.nodes[0]!)}>{nameOf(row)}</button>{:else}<span class="name">{nameOf(row)}</span>{/if}
             {#if ties(row)}<span class="tag tie text-amber">{t('sched.tiedMark')}</span>{/if}
@@ -126,8 +126,8 @@
             </td>
           {:else if scoring}
             {#each scorers as scorer, i (scorer.plugin)}
-              {@const score = row.scores[scorer.place]}
-              <td class="score leading-tight" class:first={i === 0} data-plugin={pluginText(scorer.plugin)} title={score ? t('sched.scoreTitle', { plugin: scorer.plugin, weight: scorer.weight, ...score }) : ''}>
+              {const score = $derived(row.scores[scorer.place])}
+              <td class={['score leading-tight', { first: i === 0 }]} data-plugin={pluginText(scorer.plugin)} title={score ? t('sched.scoreTitle', { plugin: scorer.plugin, weight: scorer.weight, ...score }) : ''}>
                 {#if score && scorer.place < seen.scoreColumns}
                   <b class="weight-650">{seen.weighted ? score.weighted : seen.normalized ? score.normalized : score.raw}</b>
                   <span class="bar block"><Meter share={(seen.normalized ? score.normalized : (100 * score.raw) / scales[scorer.place]!) / 100} hue={wins(row) ? 'brass' : 'blue'} /></span>

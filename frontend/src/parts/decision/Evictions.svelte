@@ -10,7 +10,7 @@
 </script>
 
 {#snippet pods(list: readonly VictimView[], stays: boolean)}
-  {#each list as one (one.pod)}<span class="tag" class:stays><Icon name={stays ? 'tick' : 'cross'} size={0.9} tone={stays ? 'ok' : 'red-ink'} /><span class="mono name">{shortPod(one.pod)}</span> <span class="muted">{t('sched.priority', { value: one.priority })}</span></span>{/each}
+  {#each list as one (one.pod)}<span class={['tag', { stays }]}><Icon name={stays ? 'tick' : 'cross'} size={0.9} tone={stays ? 'ok' : 'red-ink'} /><span class="mono name">{shortPod(one.pod)}</span> <span class="muted">{t('sched.priority', { value: one.priority })}</span></span>{/each}
 {/snippet}
 
 <div class="card" data-testid="preemption">

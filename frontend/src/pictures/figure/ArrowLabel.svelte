@@ -10,8 +10,8 @@
 </script>
 
 {#if text || arrow.number > 0}
-  <span class="fig-label" class:bare={!text} class:weight-400={arrow.faint} style:--hue={hueOf(arrow.faint ? 'plain' : arrow.tone)}>
-    {#if arrow.number > 0}<b class="number rigid text-center {arrow.tone}" class:long={arrow.number > 9}>{arrow.number}</b>{/if}
+  <span class={['fig-label', { bare: !text, 'weight-400': arrow.faint }]} style:--hue={hueOf(arrow.faint ? 'plain' : arrow.tone)}>
+    {#if arrow.number > 0}<b class={['number rigid text-center', arrow.tone, { long: arrow.number > 9 }]}>{arrow.number}</b>{/if}
     {#if text}<span><LongName {text} /></span>{/if}
   </span>
 {/if}

@@ -19,8 +19,8 @@
 </script>
 
 <g style:color={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} stroke="currentcolor" stroke-linecap={arrow.thick ? 'butt' : undefined} data-arrow="{arrow.source}>{arrow.target}" data-refused={arrow.refused}>
-  {#if dashed}<path d={path} stroke-width={width} stroke-dasharray="{fit.em * 0.3} {fit.em * 0.42}" />{:else}<path class:drawn={store.pace.mode === 'cinematic'} d={path} stroke-width={width} pathLength="1" />{/if}
-  <g class:late={!dashed && store.pace.mode === 'cinematic'} transform="translate({end.x} {end.y}) rotate({(angle * 180) / Math.PI}) scale({tip / 10})">
+  {#if dashed}<path d={path} stroke-width={width} stroke-dasharray="{fit.em * 0.3} {fit.em * 0.42}" />{:else}<path class={{ drawn: store.pace.mode === 'cinematic' }} d={path} stroke-width={width} pathLength="1" />{/if}
+  <g class={{ late: !dashed && store.pace.mode === 'cinematic' }} transform="translate({end.x} {end.y}) rotate({(angle * 180) / Math.PI}) scale({tip / 10})">
     {#if arrow.refused}
       <circle cx="-6" r="7.5" fill="var(--ground)" stroke-width="1.4" /><path d="M-9.2 -3.2l6.4 6.4m0 -6.4l-6.4 6.4" stroke-width="1.7" />
     {:else if arrow.head}<path d="M-0.5 0l-7.5 -4.2v8.4z" fill="currentcolor" stroke="none" />{/if}

@@ -29,12 +29,12 @@
   });
 </script>
 
-<div class="grid" class:h-full={upright} bind:this={root}>
+<div class={['grid', { 'h-full': upright }]} bind:this={root}>
   <Reserved now={labelled} versions={versions.map(withLabels)}>
     {#snippet children(all)}
-      <div class="labels relative flex items-start" class:upright class:wrapping={fit.upright && !upright}>
+      <div class={['labels relative flex items-start', { upright, wrapping: fit.upright && !upright }]}>
         {#each all as pin, index (index)}
-          <span class="fig-label rigid" class:weight-400={pin.tone === 'plain'} style:--hue={hueOf(pin.tone)}><Sign name={pin.symbol || signOf(pin.tone)} />{localize(pin.label)}</span>
+          <span class={['fig-label rigid', { 'weight-400': pin.tone === 'plain' }]} style:--hue={hueOf(pin.tone)}><Sign name={pin.symbol || signOf(pin.tone)} />{localize(pin.label)}</span>
         {/each}
       </div>
     {/snippet}

@@ -31,23 +31,23 @@
   }
 </script>
 
-<div class="bars grid" class:upright={fit.upright} style:--room="{room}em" style:--rows={Math.max(bars.rows.length, ...versions.map((each) => each?.rows.length ?? 0))}>
+<div class={['bars grid', { upright: fit.upright }]} style:--room="{room}em" style:--rows={Math.max(bars.rows.length, ...versions.map((each) => each?.rows.length ?? 0))}>
   <div class="axis"><AxisLabels pins={placed(bars.rules)} versions={versions.map((each) => each?.rules)} /></div>
   {#each placesOf(named(bars), versions.map(named), ({ id }) => id) as { now: row, versions: all }, index (index)}
-    {@const { stretches, pins, labels } = drawn(row)}
-    {@const allLabels = all.map((each) => drawn(each).labels)}
-    {@const raised = !fit.upright && [labels, ...allLabels].flat().some(({ label }) => label)}
-    <div class="name relative" class:raised class:muted={row?.faint} data-thing={row && `bar ${index}`}>
+    {const { stretches, pins, labels } = $derived(drawn(row))}
+    {const allLabels = $derived(all.map((each) => drawn(each).labels))}
+    {const raised = $derived(!fit.upright && [labels, ...allLabels].flat().some(({ label }) => label))}
+    <div class={['name relative', { raised, muted: row?.faint }]} data-thing={row && `bar ${index}`}>
       {#if row}<Opener address={row.address} name={localize(row.title)} />{/if}
       <Reserved now={row} versions={all.map((each) => each && { kind: each.kind, title: each.title, faint: each.faint })}>
-        {#snippet children({ kind, title, faint })}<div class="words">{#if kind}<span class="fig-line muted">{localize(kind)}</span>{/if}<span class="title fig-line" class:weight-650={!faint}>{localize(title)}</span></div>{/snippet}
+        {#snippet children({ kind, title, faint })}<div class="words">{#if kind}<span class="fig-line muted">{localize(kind)}</span>{/if}<span class={['title fig-line', { 'weight-650': !faint }]}>{localize(title)}</span></div>{/snippet}
       </Reserved>
     </div>
     <div class="lane relative column middle">
       {#each placed(bars.rules) as rule, at (at)}<i class="rule absolute" style:left="{rule.at * 100}%" style:--hue={hueOf(rule.tone)}></i>{/each}
-      <div class="track relative" class:unseen={!row} class:has-stretches={[row, ...all].some((each) => each?.stretches.length)}>
+      <div class={['track relative', { unseen: !row, 'has-stretches': [row, ...all].some((each) => each?.stretches.length) }]}>
         {#each stretches as { start, end, text, tone, hollow, place }, at (at)}
-          <span class="stretch absolute flex items-center middle" class:hollow style:left="{start * 100}%" style:width="{(end - start) * 100}%" style:--hue={hueOf(row?.faint ? 'plain' : tone)}>
+          <span class={['stretch absolute flex items-center middle', { hollow }]} style:left="{start * 100}%" style:width="{(end - start) * 100}%" style:--hue={hueOf(row?.faint ? 'plain' : tone)}>
             {#if text && place !== 'below'}<span class="nowrap weight-650 {place}">{text}</span>{/if}
           </span>
         {/each}
@@ -55,7 +55,7 @@
       </div>
       <AxisLabels pins={labels} versions={allLabels} />
     </div>
-    <div class="result" class:raised><Reserved now={row?.result} versions={all.map((each) => each?.result)}>{#snippet children(line)}<LineView {line} />{/snippet}</Reserved></div>
+    <div class={['result', { raised }]}><Reserved now={row?.result} versions={all.map((each) => each?.result)}>{#snippet children(line)}<LineView {line} />{/snippet}</Reserved></div>
   {/each}
   <div class="axis"><AxisLabels pins={placed(axis.ticks)} versions={versions.map((each) => each?.ticks)} /></div>
 </div>

@@ -57,14 +57,19 @@
 </script>
 
 <div
-  class="fig-border {border.tone}"
-  class:dashed={border.dashed}
-  class:faint={border.faint}
-  class:unseen={isAbsent}
-  class:from-above={fromAbove}
-  class:from-below={fromBelow}
-  class:has-arrows={fromAbove || fromBelow}
-  class:joined-items={isJoined}
+  class={[
+    'fig-border',
+    border.tone,
+    {
+      dashed: border.dashed,
+      faint: border.faint,
+      unseen: isAbsent,
+      'from-above': fromAbove,
+      'from-below': fromBelow,
+      'has-arrows': fromAbove || fromBelow,
+      'joined-items': isJoined,
+    },
+  ]}
   style:--hue={hueOf(border.tone)}
   {...names}
   {@attach openOnClick}
@@ -76,7 +81,7 @@
         <div class="lines column">
           <div class="head relative flex wrapping between items-center">
             <Opener {address} name={localize(title)} />
-            <span class="fig-title" class:hue={tone !== 'plain'}>
+            <span class={['fig-title', { hue: tone !== 'plain' }]}>
               <span>
                 {#each localize(title).split(' ') as word, at (at)}{at > 0 ? ' ' : ''}<span class="nowrap">
                     {word}

@@ -17,14 +17,7 @@
 </script>
 
 <div
-  class="fig-box {box.tone}"
-  class:round={box.round}
-  class:faint={box.faint}
-  class:missing={box.missing}
-  class:removed={box.removed}
-  class:added={box.added}
-  class:stacked-boxes={box.stack > 1}
-  class:changed={changes.has(box)}
+  class={['fig-box', box.tone, { round: box.round, faint: box.faint, missing: box.missing, removed: box.removed, added: box.added, 'stacked-boxes': box.stack > 1, changed: changes.has(box) }]}
   style:--hue={hueOf(box.tone)}
   data-thing={box.id}
   data-tone={box.tone}
@@ -33,7 +26,7 @@
   <Opener address={box.address} name={[box.kind, box.title, box.state].map(localize).join(' ').trim()} />
   {#if box.added}<b class="fig-badge">{t('apps.new')}</b>{/if}
   {#if box.kind}<span class="muted nowrap">{localize(box.kind)}</span>{/if}
-  <span class="fig-title" class:has-spaces={localize(box.title).includes(' ')}><Sign name={box.symbol} symbol />{localize(box.title)}</span>
+  <span class={['fig-title', { 'has-spaces': localize(box.title).includes(' ') }]}><Sign name={box.symbol} symbol />{localize(box.title)}</span>
   {#if box.state}<LineView line={line(box.state, { tone: box.faint ? 'plain' : box.tone })} />{/if}
   {#if !box.faint}<Countdown address={box.address} />{/if}
   {#each box.lines as each, index (index)}<LineView line={each} />{/each}

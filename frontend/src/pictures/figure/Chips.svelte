@@ -14,7 +14,7 @@
 {#if chips.length > 0}
   <div class="fig-chips">
     {#each chips as chip, index (index)}
-      <span class="fig-chip" class:mono={chip.mono} class:fig-struck={chip.struck} style:--hue={hueOf(chip.tone)} data-tone={chip.tone}>
+      <span class={['fig-chip', { mono: chip.mono, 'fig-struck': chip.struck }]} style:--hue={hueOf(chip.tone)} data-tone={chip.tone}>
         <Sign name={signOf(chip.tone)} />{localize(chip.text)}{#if chip.text}<Countdown address={chip.address} brief />{/if}<Opener address={chip.address} name={nameOf(chip)} />
       </span>
     {/each}

@@ -82,11 +82,11 @@
   tightest={1}
   tightens={(room) => fit.upright && room.scrollWidth > room.clientWidth}
 >
-  <div class="panels flex middle" class:across>
+  <div class={['panels flex middle', { across }]}>
     {#each places as { id, now, versions: all } (id)}
-      {@const { body } = now ?? all.findLast(Boolean)!}
-      {@const bodies = all.map((each) => each?.body)}
-      <div class="panel grid {body.form}-panel" class:titled={[now, ...all].some((each) => each?.title)}>
+      {const { body } = $derived(now ?? all.findLast(Boolean)!)}
+      {const bodies = $derived(all.map((each) => each?.body))}
+      <div class={[`panel grid ${body.form}-panel`, { titled: [now, ...all].some((each) => each?.title) }]}>
         <Reserved now={now?.title} versions={all.map((each) => each?.title)}>
           {#snippet children(title)}<h2 class="muted weight-600">{localize(title)}</h2>{/snippet}
         </Reserved>

@@ -114,6 +114,6 @@
 
 <!-- What scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section class="figure h-full w-full" class:scroll={scrolls} class:upright={fit.upright} tabindex={scrolls ? 0 : undefined} aria-label={label} data-testid="figure" data-fits={!scrolls} bind:this={room} bind:offsetWidth={width} bind:offsetHeight={height}>
+<section class={['figure h-full w-full', { scroll: scrolls, upright: fit.upright }]} tabindex={scrolls ? 0 : undefined} aria-label={label} data-testid="figure" data-fits={!scrolls} bind:this={room} bind:offsetWidth={width} bind:offsetHeight={height}>
   <div class="figure-content column">{@render children()}</div>
 </section>

@@ -82,21 +82,21 @@
   <Reserved now={isShown ? arrow : null} versions={all}>{#snippet children(arrow)}<div class="grid"><ArrowLabel {arrow} /></div>{/snippet}</Reserved>
 {/snippet}
 
-<div class="graph relative flex middle" class:upright={fit.upright} class:in-rows={fit.upright && fit.tightness === 0} bind:this={root}>
+<div class={['graph relative flex middle', { upright: fit.upright, 'in-rows': fit.upright && fit.tightness === 0 }]} bind:this={root}>
   {#each columns as column, index (column.id)}
     {#if index > 0}
-      {@const here = arrows.filter(({ gap }) => gap === index - 1)}
-      <div class="gap flex items-center middle" style:--labels={here.filter(({ arrow, all }) => [arrow, ...all].some((each) => each?.label)).length || 1} class:has-thick={here.some(({ arrow, all }) => [arrow, ...all].some((each) => each?.thick))} class:empty-gap={!arrows.some(({ from, to }) => Math.min(from, to) < index && index <= Math.max(from, to))}>
+      {const here = $derived(arrows.filter(({ gap }) => gap === index - 1))}
+      <div class={['gap flex items-center middle', { 'has-thick': here.some(({ arrow, all }) => [arrow, ...all].some((each) => each?.thick)), 'empty-gap': !arrows.some(({ from, to }) => Math.min(from, to) < index && index <= Math.max(from, to)) }]} style:--labels={here.filter(({ arrow, all }) => [arrow, ...all].some((each) => each?.label)).length || 1}>
         {#each here as each (each.key)}<div class="label relative" data-label={each.key}>{@render label(each)}</div>{/each}
       </div>
     {/if}
-    <div class="things flex middle" class:joined-items={arrows.some(({ from, to }) => from === index && to === index)} class:has-arrows={arrows.some(({ from, to }) => (from === index) !== (to === index))} data-column>
+    <div class={['things flex middle', { 'joined-items': arrows.some(({ from, to }) => from === index && to === index), 'has-arrows': arrows.some(({ from, to }) => (from === index) !== (to === index)) }]} data-column>
       <Things now={column.now?.items ?? []} versions={column.versions.map((each) => each?.items)} />
     </div>
   {/each}
   <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
     {#each arrows.filter(({ isShown }) => isShown) as { arrow, key, gap } (key)}
-      {@const points = ways.get(key)}
+      {const points = $derived(ways.get(key))}
       {#if points}<ArrowLine {arrow} {points} bend={gap < 0 ? undefined : fit.upright ? 'y' : 'x'} />{/if}
     {/each}
   </svg>

@@ -23,9 +23,11 @@
 
 <div class="grid content-start table-room">
   <table
-    class:narrow-table={fit.upright}
-    class:turned-heads={fit.upright && fit.tightness > 0}
-    class:long-meters={hasFewColumns}
+    class={{
+      'narrow-table': fit.upright,
+      'turned-heads': fit.upright && fit.tightness > 0,
+      'long-meters': hasFewColumns,
+    }}
   >
     {#if [grid, ...versions].some((each) => each?.heads.some(Boolean))}
       <thead>
@@ -44,21 +46,21 @@
     <tbody>
       {#each byIndex(({ rows }) => rows) as { now: row }, index (index)}
         <tr
-          class:framed={row && row.tone !== 'plain'}
-          class:muted={row?.faint}
+          class={{ framed: row && row.tone !== 'plain', muted: row?.faint }}
           style:--frame={hueOf(row?.tone ?? 'plain')}
           data-thing={row && `row ${index}`}
         >
           {#each byIndex(({ rows }) => rows[index]?.cells) as { now, versions: all }, at (at)}
             <td
-              class:first={at === 0}
-              class:tinted-cell={at > 0 && now?.share === null && now.tone !== 'plain' && !row?.faint}
+              class={{
+                first: at === 0,
+                'tinted-cell': at > 0 && now?.share === null && now.tone !== 'plain' && !row?.faint,
+              }}
               style:--hue={hueOf(!now || now.tone === 'plain' ? 'blue' : now.tone)}
             >
               <Reserved {now} versions={all}>
                 {#snippet children({ text, tone, share, mono })}<div
-                    class="column items-center middle"
-                    class:sign={!text}
+                    class={['column items-center middle', { sign: !text }]}
                   >
                     <LineView line={line(text, { tone, mono })} />{#if share !== null}<i
                         class="fig-meter"

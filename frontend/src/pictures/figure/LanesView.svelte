@@ -21,25 +21,25 @@
 </script>
 
 {#snippet message(arrow: Arrow, index: number, unseen: boolean)}
-  {@const [from, to] = [lineOf(arrow.source), lineOf(arrow.target)]}
-  {@const row = (index + 1) * perRow + 1}
+  {const [from, to] = $derived([lineOf(arrow.source), lineOf(arrow.target)])}
+  {const row = $derived((index + 1) * perRow + 1)}
   {#if fit.upright}
-    <div class="said flex" class:unseen class:note={from === to} style:grid-area="{row - 1} / 1 / span 1 / -1" style:--hue={hueOf(arrow.tone)} style:--at={(from + to - 2) / 4 / heads.length}><ArrowLabel {arrow} /></div>
+    <div class={['said flex', { unseen, note: from === to }]} style:grid-area="{row - 1} / 1 / span 1 / -1" style:--hue={hueOf(arrow.tone)} style:--at={(from + to - 2) / 4 / heads.length}><ArrowLabel {arrow} /></div>
   {/if}
   {#if from === to}
-    {#if !fit.upright}<div class="note flex middle" class:unseen style:grid-area="{row} / {from - 1} / span 1 / span 2" style:--hue={hueOf(arrow.tone)}><ArrowLabel {arrow} /></div>{/if}
+    {#if !fit.upright}<div class={['note flex middle', { unseen }]} style:grid-area="{row} / {from - 1} / span 1 / span 2" style:--hue={hueOf(arrow.tone)}><ArrowLabel {arrow} /></div>{/if}
   {:else}
-    <div class="message relative flex middle" class:unseen class:back={to < from} class:dashed={arrow.dashed || arrow.refused} style:grid-area="{row} / {Math.min(from, to)} / span 1 / {Math.max(from, to)}" style:--hue={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} data-arrow={unseen ? undefined : `${arrow.source}>${arrow.target}`}>
+    <div class={['message relative flex middle', { unseen, back: to < from, dashed: arrow.dashed || arrow.refused }]} style:grid-area="{row} / {Math.min(from, to)} / span 1 / {Math.max(from, to)}" style:--hue={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} data-arrow={unseen ? undefined : `${arrow.source}>${arrow.target}`}>
       {#if !fit.upright}<ArrowLabel {arrow} />{/if}
       {#if arrow.refused}<span class="end refused absolute circle on-ground flex"><Sign name="cross" /></span>{:else if arrow.head}<i class="end tip absolute"></i>{/if}
     </div>
   {/if}
 {/snippet}
 
-<div class="lanes grid" class:upright={fit.upright} class:dense={!fit.upright && rows.length > MOST_SPACED} class:crowded={fit.upright && heads.length > 3} style:grid-template="auto repeat({rows.length * perRow}, auto) 0.4em / repeat({2 * heads.length}, minmax(min-content, 1fr))" style:--air="{Math.max(0, Math.min(1.1, (11 - rows.length) * 0.16))}em">
+<div class={['lanes grid', { upright: fit.upright, dense: !fit.upright && rows.length > MOST_SPACED, crowded: fit.upright && heads.length > 3 }]} style:grid-template="auto repeat({rows.length * perRow}, auto) 0.4em / repeat({2 * heads.length}, minmax(min-content, 1fr))" style:--air="{Math.max(0, Math.min(1.1, (11 - rows.length) * 0.16))}em">
   {#each heads as head, index (head.id)}
     <div class="head grid" style:grid-column="{2 * index + 1} / span 2"><Reserved now={head.now} versions={head.versions}>{#snippet children(box)}<BoxView {box} />{/snippet}</Reserved></div>
-    <i class="lifeline" class:unseen={!head.now} class:hub={head.now && head.now.tone !== 'plain' && heads.filter(({ now }) => now?.tone !== 'plain').length === 1} style:--hue={hueOf(head.now?.tone ?? 'plain')} style:grid-column={2 * index + 2}></i>
+    <i class={['lifeline', { unseen: !head.now, hub: head.now && head.now.tone !== 'plain' && heads.filter(({ now }) => now?.tone !== 'plain').length === 1 }]} style:--hue={hueOf(head.now?.tone ?? 'plain')} style:grid-column={2 * index + 2}></i>
   {/each}
   {#each rows as { now, versions: all }, index (index)}
     {#each distinct(all) as [key, arrow] (key)}{@render message(arrow, index, true)}{/each}

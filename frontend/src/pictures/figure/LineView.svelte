@@ -7,6 +7,6 @@
   const { line }: { line: Line } = $props();
 </script>
 
-<span class="fig-line" class:hue={line.tone !== 'plain'} class:weight-600={line.tone !== 'plain'} class:mono={line.mono} style:--hue={hueOf(line.tone)}>
-  <Sign name={signOf(line.tone)} /><span class:fig-struck={line.struck}>{localize(line.text)}</span>
+<span class={['fig-line', { hue: line.tone !== 'plain', 'weight-600': line.tone !== 'plain', mono: line.mono }]} style:--hue={hueOf(line.tone)}>
+  <Sign name={signOf(line.tone)} /><span class={{ 'fig-struck': line.struck }}>{localize(line.text)}</span>
 </span>

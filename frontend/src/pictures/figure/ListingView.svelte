@@ -15,10 +15,10 @@
 <div class="grid listing-room">
   <Reserved {now} {versions}>
     {#snippet children(listing)}
-      <div class="listing mono on-bar" class:upright={fit.upright} data-testid="listing" data-thing="listing">
+      <div class={['listing mono on-bar', { upright: fit.upright }]} data-testid="listing" data-thing="listing">
         {#if listing.command}<p class="weight-650">{'$ '}{@render marked(listing.command)}</p>{/if}
         {#each listing.lines as line, index (index)}
-          <p class:fig-struck={line.struck} style:color={line.tone === 'plain' && listing.marked.length === 0 ? undefined : hueOf(line.tone)}>{@render marked(localize(line.text))}</p>
+          <p class={{ 'fig-struck': line.struck }} style:color={line.tone === 'plain' && listing.marked.length === 0 ? undefined : hueOf(line.tone)}>{@render marked(localize(line.text))}</p>
         {/each}
       </div>
     {/snippet}

@@ -12,7 +12,7 @@
 </script>
 
 {#each placesOf(now, versions, ({ id }) => id) as place (place.id)}
-  {@const border = [place.now, ...place.versions.toReversed()].find((each) => each?.type === 'border')}
+  {const border = $derived([place.now, ...place.versions.toReversed()].find((each) => each?.type === 'border'))}
   {#if versions.length > 0}
     <div class="stack grid" data-place={JSON.stringify([...new Set(place.versions.map((each) => each?.id))])}>
       <Reserved now={boxOf(place.now)} versions={place.versions.map(boxOf)}>

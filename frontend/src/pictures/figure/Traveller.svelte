@@ -39,7 +39,11 @@
   });
 </script>
 
-<i class="absolute circle no-pointer" class:faint style:background={hueOf(tone)} data-testid="traveller" bind:this={dot}
+<i
+  class={['absolute circle no-pointer', { faint }]}
+  style:background={hueOf(tone)}
+  data-testid="traveller"
+  bind:this={dot}
 ></i>
 
 <style>

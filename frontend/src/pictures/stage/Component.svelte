@@ -47,12 +47,7 @@
 </script>
 
 <button
-  class="component stage-card {kind} {look} column gap-2 leading-tight"
-  class:leads
-  class:slim={box.slim}
-  class:flat
-  class:chosen
-  class:healed={healed.now}
+  class={['component stage-card', kind, look, 'column gap-2 leading-tight', { leads, slim: box.slim, flat, chosen, healed: healed.now }]}
   data-component={record.id}
   data-state={state}
   data-testid="component-{record.id}"
@@ -67,7 +62,7 @@
   {#if kind === 'etcd' && raft}
     <span class="row aligned between min-w-0 gap-8">
       <span class="name clip aligned weight-650 gap-4">{name}</span>
-      <span class="role inline-aligned min-w-0 nowrap muted gap-4">{#if leads}<Icon name="star" size={1} fill />{:else if state !== 'running'}<Icon name={mark} size={1} />{/if}<span class="clip" title={role} class:sr={tiny}>{role}</span></span>
+      <span class="role inline-aligned min-w-0 nowrap muted gap-4">{#if leads}<Icon name="star" size={1} fill />{:else if state !== 'running'}<Icon name={mark} size={1} />{/if}<span class={['clip', { sr: tiny }]} title={role}>{role}</span></span>
     </span>
     {#if box.slim}
       <span class="clip muted">{t('raft.term', { term: raft.term })}</span>
@@ -78,19 +73,19 @@
     {/if}
   {:else if kind === 'manager'}
     <span class="name clip aligned weight-650 gap-4">{name}</span>
-    <span class="role inline-aligned min-w-0 nowrap muted gap-4">{#if leads}<Icon name="star" size={0.95} fill />{:else if state !== 'running'}<Icon name={mark} size={0.95} />{/if}<span class="clip" class:sr={tiny || flat}>{role}</span></span>
+    <span class="role inline-aligned min-w-0 nowrap muted gap-4">{#if leads}<Icon name="star" size={0.95} fill />{:else if state !== 'running'}<Icon name={mark} size={0.95} />{/if}<span class={['clip', { sr: tiny || flat }]}>{role}</span></span>
   {:else if kind === 'chip'}
     {#if look === 'control-plane' && box.w < 56}<Icon name="kubelet" size={1.1} /><span class="sr">{name}</span>{:else}<span class="name clip aligned weight-650 gap-4">{name}</span>{/if}
     {#if state === 'crashed' || state === 'hung'}<span class="badge absolute circle"><Icon name={mark} size={0.85} /></span>{/if}
   {:else if kind === 'balancer'}
     {#if box.h > 60 || box.slim}<Icon name="load-balancer" size={1.4} />{/if}
-    <span class="name clip aligned weight-650 gap-4" class:sr={box.slim}>{name}</span>
-    <span class="mono clip muted" class:sr={box.h <= 60 && (box.slim || state === 'running')}>{#if state === 'running'}{address}{:else}{role}{/if}</span>
+    <span class={['name clip aligned weight-650 gap-4', { sr: box.slim }]}>{name}</span>
+    <span class={['mono clip muted', { sr: box.h <= 60 && (box.slim || state === 'running') }]}>{#if state === 'running'}{address}{:else}{role}{/if}</span>
   {:else}
     <span class="row aligned between min-w-0 gap-8">
       <span class="name clip aligned weight-650 gap-4">{name}</span>
-      {#if role}<span class="role inline-aligned min-w-0 nowrap muted gap-4"><Icon name={mark} size={0.95} /><span class="clip" title={role} class:sr={tiny}>{role}</span></span>
-      {:else if record.name === 'kube-apiserver' && !box.slim}<span class="count flex nowrap muted" class:two-lines={box.w < 320}><span>{t('api.requests')}</span> <span class="mono">{record.requests}</span></span>{/if}
+      {#if role}<span class="role inline-aligned min-w-0 nowrap muted gap-4"><Icon name={mark} size={0.95} /><span class={['clip', { sr: tiny }]} title={role}>{role}</span></span>
+      {:else if record.name === 'kube-apiserver' && !box.slim}<span class={['count flex nowrap muted', { 'two-lines': box.w < 320 }]}><span>{t('api.requests')}</span> <span class="mono">{record.requests}</span></span>{/if}
     </span>
     {#if (look === 'client' || look === 'outside') && hasRoomForAddress(box, look)}<span class="clip mono muted">{address}</span>{/if}
   {/if}

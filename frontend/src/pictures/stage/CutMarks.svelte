@@ -22,7 +22,7 @@
         {:else}<path transform="rotate({cut.oneWay})" d="M-9 0H2M-3 -5L2 0L-3 5M7 -8V8" />{/if}
       </g>
     {:else}
-      {@const words = describe(cut)}
+      {const words = $derived(describe(cut))}
       <g class="mark" transform="translate({15 - widthOf(words) / 2} 0)">
         <rect x="-15" y="-14" width={widthOf(words)} height="28" rx="14" />
         <path transform="translate(-11 -10) scale(0.83)" d={cut.drop > 0 ? ICONS.bolt : ICONS.hang} />

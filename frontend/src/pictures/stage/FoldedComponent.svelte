@@ -19,10 +19,7 @@
 </script>
 
 <button
-  class="component stage-card centered hoverable"
-  class:broken={state !== 'running'}
-  class:winning={leads}
-  class:chosen={route.choice?.kind === 'component' && route.choice.id === record.id}
+  class={['component stage-card centered hoverable', { broken: state !== 'running', winning: leads, chosen: route.choice?.kind === 'component' && route.choice.id === record.id }]}
   data-component={record.id}
   data-state={state}
   data-testid="component-{record.id}"

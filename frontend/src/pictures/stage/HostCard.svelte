@@ -36,10 +36,7 @@
 </script>
 
 <div
-  class="stage-card rounded-card {box.look}"
-  class:broken={!record.up || unready}
-  class:chosen
-  class:healed={healed.now}
+  class={['stage-card rounded-card', box.look, { broken: !record.up || unready, chosen, healed: healed.now }]}
   data-host={record.name}
   data-testid="host-{record.name}"
   data-ready={node?.ready ?? ''}
@@ -53,7 +50,7 @@
     onclick={() => route.choose({ kind: 'host', id: record.name })}
     oncontextmenu={(event) => openMenu(event, { kind: 'host', id: record.name })}
   >
-    <span class="name clip weight-650 text-18" class:rigid={!worker} title={record.name}>{title}</span>
+    <span class={['name clip weight-650 text-18', { rigid: !worker }]} title={record.name}>{title}</span>
     {#if word}
       <span class="inline-aligned nowrap weight-650 gap-4 text-{unready || !record.up ? 'red' : node?.unschedulable ? 'amber' : 'ok'}" data-testid="host-state-{record.name}">
         <Icon name={unready || !record.up ? 'cross' : node?.unschedulable ? 'hang' : 'tick'} size={0.95} />{word}

@@ -50,11 +50,7 @@
 </script>
 
 <button
-  class="stage-card tile hoverable"
-  class:broken={bad}
-  class:healed={healed.now}
-  class:chosen
-  class:cordoned={node?.unschedulable}
+  class={['stage-card tile hoverable', { broken: bad, healed: healed.now, chosen, cordoned: node?.unschedulable }]}
   data-host={record.name}
   data-testid="host-{record.name}"
   data-ready={node?.ready ?? ''}

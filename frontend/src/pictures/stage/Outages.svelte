@@ -13,7 +13,7 @@
 </script>
 
 {#if found.length > 0 && access.may('why') && (why || !settings.panel || faultPanel.open || route.choice)}
-  <ul class="grid gap-8" class:brief={!why} data-still data-testid={why ? 'outages' : 'outages-brief'}>
+  <ul class={['grid gap-8', { brief: !why }]} data-still data-testid={why ? 'outages' : 'outages-brief'}>
     {#each found as outage (outage.id)}
       <li class="notice grid keep-words leading-wide gap-6" data-kind={outage.kind} title={why ? undefined : localize(outage.why)}>
         <Icon name="hang" size={1.1} />

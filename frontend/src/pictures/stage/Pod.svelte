@@ -26,9 +26,7 @@
 </script>
 
 <button
-  class="stage-card pod {look} {place.size} column gap-2 leading-tight tinted"
-  class:chosen
-  class:mismatch
+  class={['stage-card pod', look, place.size, 'column gap-2 leading-tight tinted', { chosen, mismatch }]}
   data-testid="pod-{pod.name}"
   data-pod={pod.uid}
   data-look={look}
@@ -47,16 +45,16 @@
 >
   {#if needsTwoLines(place)}
     <!-- The workload's name says more than the random suffix, and so does any state but Running. -->
-    {@const tells = place.size === 'large' && (look !== 'running' || mismatch)}
+    {const tells = $derived(place.size === 'large' && (look !== 'running' || mismatch))}
     <span class="name app clip weight-600 tight max-w-full">{short.app}</span>
     <span class="word aligned min-w-0 max-w-full gap-2 tight">
-      <span class="icon hue" class:mismatched={mismatch}><Icon name={mismatch ? 'question' : POD_LOOKS[look].icon} size={place.size === 'large' ? 1.05 : 0.8} /></span>
+      <span class={['icon hue', { mismatched: mismatch }]}><Icon name={mismatch ? 'question' : POD_LOOKS[look].icon} size={place.size === 'large' ? 1.05 : 0.8} /></span>
       {#if tells}<span class="clip weight-600 hue">{t(`pod.${look}`)}</span>{:else}<span class="clip muted weight-500">{short.suffix}</span>{/if}
     </span>
     <span class="sr">{tells ? `${short.suffix} ${reported}` : word}</span>
   {:else if place.size === 'large' || place.size === 'huge'}
     <span class="name flex min-w-0 nowrap weight-600 tight"><span class="app clip">{short.app.slice(0, short.app.length - end.length)}</span>{#if short.suffix}<span class="muted weight-500">-{short.suffix}</span>{:else if end}<span>{end}</span>{/if}</span>
-    <span class="word aligned min-w-0 weight-600 gap-4 hue"><span class="icon hue" class:mismatched={mismatch}><Icon name={mismatch ? 'question' : POD_LOOKS[look].icon} size={1.05} /></span><span class="clip">{t(`pod.${look}`)}</span><Countdown address="pod:{pod.uid}" brief />{#if mismatch && place.size === 'large'}<span class="sr">{reported}</span>{/if}</span>
+    <span class="word aligned min-w-0 weight-600 gap-4 hue"><span class={['icon hue', { mismatched: mismatch }]}><Icon name={mismatch ? 'question' : POD_LOOKS[look].icon} size={1.05} /></span><span class="clip">{t(`pod.${look}`)}</span><Countdown address="pod:{pod.uid}" brief />{#if mismatch && place.size === 'large'}<span class="sr">{reported}</span>{/if}</span>
     {#if mismatch && place.size === 'huge'}<span class="reported clip text-amber weight-500 text-16 leading-tight">{reported}</span>{/if}
   {:else if place.size === 'medium'}
     <span class="icon hue"><Icon name={POD_LOOKS[look].icon} size={1.2} /></span>

@@ -226,12 +226,11 @@
 <!-- Keyboard users open a card with Enter. -->
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions, a11y_click_events_have_key_events -->
 <section
-  class="stage h-full relative overflow-hidden"
+  class={['stage h-full relative overflow-hidden', { pointing }]}
   aria-label={t('view.stage')}
   data-testid="stage"
   bind:clientWidth={camera.pixels.w}
   bind:clientHeight={camera.pixels.h}
-  class:pointing
   ondblclick={enter}
   onclickcapture={choose}
   oncontextmenucapture={menu}
@@ -240,9 +239,7 @@
 >
   {#if hosts.size > 0}
     <div
-      class="world absolute"
-      class:behind={route.open}
-      class:calm
+      class={['world absolute', { behind: route.open, calm }]}
       style:width={rem(layout.width)}
       style:height={rem(layout.height)}
       style:transform="translate({camera.x}px, {camera.y}px) scale({camera.scale})"
@@ -252,11 +249,11 @@
         <h2 class="caption muted weight-600 text-18 absolute" style:left={rem(caption.x)} style:top={rem(caption.y)}>{t(`caption.${caption.key}`)}</h2>
       {/each}
       {#if unstarted.length > 0}
-        {@const beside = layout.captions.find(({ key }) => key === 'etcd' || key === 'controlPlane')}
+        {const beside = $derived(layout.captions.find(({ key }) => key === 'etcd' || key === 'controlPlane'))}
         {#if beside}<p class="unstarted nowrap muted absolute rounded pad-0-8" style:left={rem(beside.x + 140)} style:top={rem(beside.y - 4)} data-testid="unstarted">{t('stage.unstarted', { members: unstarted.join(', ') })}</p>{/if}
       {/if}
       {#each layout.hosts as box (box.name)}
-        {@const record = hosts.get(`host/${box.name}`)}
+        {const record = $derived(hosts.get(`host/${box.name}`))}
         {#if record && box.look === 'tile' && !box.away}
           <HostTile {box} {record} title={titleOf(box.name, TILE_LETTERS)} tile={pods.tiles.get(box.name)} hidden={pods.hidden.get(box.name) ?? 0} />
         {:else if record && !bare(box.look) && sees(box)}
@@ -267,7 +264,7 @@
         <Wires {layout} {router} {cuts} {partitions} />
       </svg>
       {#each boxes as box (box.id)}
-        {@const record = components.get(box.id)}
+        {const record = $derived(components.get(box.id))}
         {#if record && box.folded}<FoldedComponent {box} {record} />
         {:else if record}<Component {box} {record} look={lookOf.get(box.host) ?? 'outside'} />{/if}
       {/each}
@@ -277,12 +274,12 @@
       <svg class="wires cover h-full w-full no-pointer" style:--thin={thin} viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true"><CutMarks {cuts} /></svg>
       {#if layout.pager}<WorkerPages pager={layout.pager} turn={(to) => (page = to)} />{/if}
       {#if waiting > 0 && layout.trays.length > 0}
-        {@const tray = layout.trays.at(-1)!}
+        {const tray = $derived(layout.trays.at(-1)!)}
         <p class="more nowrap text-end text-amber weight-650 on-ground absolute rounded" style:left={rem(tray.x + tray.w - 110)} style:top={rem(tray.y - 8)}>{t('node.more', { count: waiting })}</p>
       {/if}
     </div>
     <!-- Moving messages. Keyboard users find them in the inspector's list of the flow. -->
-    <canvas class="absolute no-pointer" bind:this={canvas} width="0" height="0" class:behind={route.open} aria-hidden="true"></canvas>
+    <canvas class={['absolute no-pointer', { behind: route.open }]} bind:this={canvas} width="0" height="0" aria-hidden="true"></canvas>
     <div hidden data-testid="messages" bind:this={shadows}></div>
   {:else}
     <p class="empty muted">{t('app.loading')}</p>

@@ -34,16 +34,16 @@
 
 {#if layout.trunk}
   <rect class="trunk" x={layout.trunk.x1} y={layout.trunk.y - 6} width={layout.trunk.x2 - layout.trunk.x1} height="12" rx="6" />
-  <line class="wire core" class:dead={dead(entry)} x1={layout.trunk.x1} x2={layout.trunk.x2 - 6} y1={layout.trunk.y} y2={layout.trunk.y} />
+  <line class={['wire core', { dead: dead(entry) }]} x1={layout.trunk.x1} x2={layout.trunk.x2 - 6} y1={layout.trunk.y} y2={layout.trunk.y} />
 {/if}
 {#each wires as wire (wire.id)}
-  <path class="wire {wire.kind}" class:dead={dead(wire.from) || dead(wire.to || entry)} d={wire.route.d} />
+  <path class={['wire', wire.kind, { dead: dead(wire.from) || dead(wire.to || entry) }]} d={wire.route.d} />
 {/each}
 <!-- Keyboard users reach a link from the inspector of its hosts. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <g onclick={choose}>
   {#each wires as wire (wire.id)}
-    {@const link = linkOf(wire)}
+    {const link = $derived(linkOf(wire))}
     {#if link}<path class="hit" data-link={link} d={wire.route.d} />{/if}
   {/each}
   {#each partitions as partition (partition.id)}
@@ -55,7 +55,7 @@
   {/each}
   {#each cuts as cut (cut.id)}
     <g data-link={cut.id} data-testid="cut-{cut.id}" data-cut={cut.cut} out:fadeRepaired>
-      <path class="cut" class:slow={!cut.cut} d={cut.route.d} />
+      <path class={['cut', { slow: !cut.cut }]} d={cut.route.d} />
     </g>
   {/each}
 </g>

@@ -40,7 +40,7 @@
     <p class="muted no-phone">{t('scenes.lead')}</p>
     <input class="rigid" type="search" bind:value={sceneSearch.text} aria-label={t('scenes.search')} placeholder={t('scenes.search')} maxlength="200" data-testid="scenes-search" />
     <button class="button rigid" aria-pressed={withConcepts} data-testid="switch-atlas" onclick={() => route.go(withConcepts ? 'scenes' : 'atlas')}><Icon name="atlas" size={1.1} />{t('scenes.concepts')}</button>
-    <nav class="grid gap-2" class:no-phone={sceneSearch.text} aria-label={t('scenes.chapters')}>
+    <nav class={['grid gap-2', { 'no-phone': sceneSearch.text }]} aria-label={t('scenes.chapters')}>
       {#each chapters as chapter (chapter.id)}
         <button class="list-row between" onclick={() => document.getElementById(`chapter-${chapter.id}`)?.scrollIntoView()}><span>{localize(chapter.title)}</span><span class="mono muted">{chapter.scenes.length}</span></button>
       {/each}
@@ -57,8 +57,8 @@
       <h3 class="aligned text-brass gap-8" id="chapter-{chapter.id}"><Icon name={ICONS[chapter.id] ?? 'scenes'} size={1.25} />{localize(chapter.title)}</h3>
       <ul class="grid gap-16 tiles">
         {#each chapter.scenes as item (item.id)}
-          {@const on = scene?.scene === item.id}
-          <li class="card column gap-8" class:on={on && playing} data-testid="card-{item.id}">
+          {const on = $derived(scene?.scene === item.id)}
+          <li class={['card column gap-8', { on: on && playing }]} data-testid="card-{item.id}">
             <h4 class="text-18">{localize(item.title)}</h4>
             <p class="muted text leading-wide">{localize(item.text)}</p>
             {#each withConcepts ? item.concepts : item.found as concept (concept.id)}<Concept {concept} />{/each}

@@ -49,7 +49,7 @@
   });
 </script>
 
-<section class="view grid h-full" class:narrow bind:clientWidth={width} aria-label={t('view.access')} data-testid="access-view">
+<section class={['view grid h-full', { narrow }]} bind:clientWidth={width} aria-label={t('view.access')} data-testid="access-view">
   <nav class="column min-h-0 line-right" aria-label={t('rights.who')}>
     <label class="pad-8-16"><span class="sr">{t('rights.search')}</span><input class="w-full" type="search" bind:value={draft.search} placeholder={t('rights.search')} maxlength="200" data-testid="rights-search" /></label>
     <div class="scroll grow relative min-h-0">
@@ -64,7 +64,7 @@
   </nav>
   <div class="scroll column relative gap-16 min-w-0 pad-16">
     {#if subject}
-      {@const member = withGroups(subject, draft.groups)}
+      {const member = $derived(withGroups(subject, draft.groups))}
       <QuestionForm subject={member} {namespaces} version={version + (member.groups.includes('system:nodes') ? versionOf(OF_NODES) : 0)} />
       <Permissions subject={member} namespace={draft.namespace} {version} />
     {/if}

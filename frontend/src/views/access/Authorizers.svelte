@@ -10,7 +10,7 @@
 </script>
 
 <div class="column gap-8" aria-live="polite" data-testid="judgement" data-allowed={answer.allowed} data-verdict={answer.verdict}>
-  <p class="weight-650 inline-aligned gap-6" class:text-ok={answer.allowed} class:text-red={answer.verdict === 'refused'}>
+  <p class={['weight-650 inline-aligned gap-6', { 'text-ok': answer.allowed, 'text-red': answer.verdict === 'refused' }]}>
     {#if answer.allowed || answer.verdict === 'refused'}<Icon name={answer.allowed ? 'tick' : 'cross'} size={1.2} />{/if}{t(`rights.${answer.verdict}`)}
   </p>
   {#each answer.chains as { servers, verdict, opinions } (servers.join())}
@@ -20,7 +20,7 @@
         {#each opinions as { authorizer, says, reason }, i (i)}
           <tr data-testid="opinion-{authorizer}" data-says={says}>
             <td class="mono nowrap">{i + 1}. {authorizer}</td>
-            <td class="nowrap" class:text-ok={says === 'allow'} class:muted={says === 'unasked'}>{t(`rights.says.${says}`)}</td>
+            <td class={['nowrap', { 'text-ok': says === 'allow', muted: says === 'unasked' }]}>{t(`rights.says.${says}`)}</td>
             <td class="w-full">
               {#if authorizer === 'system:masters'}<p class="muted">{t('rights.masters')}</p>{/if}
               {#if authorizer === 'anonymous-auth'}<p class="muted">{t('rights.noAnonymous')}</p>{/if}

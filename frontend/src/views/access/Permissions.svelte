@@ -38,9 +38,9 @@
     </thead>
     <tbody>
       {#each rows as row (row.resource + row.names.join())}
-        {@const wildcard = Object.hasOwn(WILDCARDS, row.resource) ? WILDCARDS[row.resource] : undefined}
+        {const wildcard = $derived(Object.hasOwn(WILDCARDS, row.resource) ? WILDCARDS[row.resource] : undefined)}
         <tr>
-          <td class="keep-words" class:mono={!wildcard}>
+          <td class={['keep-words', { mono: !wildcard }]}>
             {#if wildcard}{t(wildcard)}{:else}<LongName text={row.resource} />{/if}
             {#if row.names.length > 0}<span class="muted"><LongName text={row.names.join(', ')} /></span>{/if}
             {#if otherVerbs(row).length > 0}<span class="muted">({otherVerbs(row).join(', ')})</span>{/if}

@@ -95,7 +95,7 @@
   {/if}
 
   {#if reply}
-    {@const { code, message, path, server } = reply}
+    {const { code, message, path, server } = $derived(reply)}
     <div class="notice" role="status" data-testid="composed-reply" data-code={code}>
       <p class="mono break-anywhere">{path}</p>
       <p>{code === 0 ? t('rights.silent') : `${code} ${message}`}</p>

@@ -70,7 +70,7 @@
   }
 </script>
 
-<div class="applications column relative h-full" class:cards={shows === 'cards'} data-testid="applications" data-shows={shows} bind:clientWidth={width} bind:clientHeight={height}>
+<div class={['applications column relative h-full', { cards: shows === 'cards' }]} data-testid="applications" data-shows={shows} bind:clientWidth={width} bind:clientHeight={height}>
   {#if !player.focus && presentation.hasControls && (task?.choosesNamespace !== false || shows === 'opened')}
     <div class="flex wrapping items-center gap-8 {task ? 'pad-4-8' : 'pad-8-16'}">
       {#if shows === 'opened'}

@@ -54,7 +54,7 @@
   {/each}
   <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
     {#each plans as { id, feeds } (id)}
-      {@const isCalled = map.roads.some(({ target, count }) => target === id && count > 0)}
+      {const isCalled = $derived(map.roads.some(({ target, count }) => target === id && count > 0))}
       {#each feeds as { source, target, answers, points } (target)}
         <ArrowLine
           arrow={arrow(source, target, { tone: !answers ? 'bad' : isCalled ? 'pink' : 'plain', refused: !answers })}

@@ -13,8 +13,7 @@
 </script>
 
 <div
-  class="item {role} {form} {item.tone}"
-  class:fig-box={role !== 'head'}
+  class={['item', role, form, item.tone, { 'fig-box': role !== 'head' }]}
   style="{styleOf(rect)};--hue:{hueOf(item.tone)}"
   data-thing={item.id}
   data-tone={item.tone}

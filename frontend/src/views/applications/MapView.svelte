@@ -36,8 +36,7 @@
   load={places.length}
 >
   <div
-    class="room relative"
-    class:low={isLow}
+    class={['room relative', { low: isLow }]}
     style:min-width="{least.w}em"
     style:min-height="{least.h}em"
     data-testid="application-map"
@@ -47,7 +46,7 @@
     <div class="map absolute" style:width="{layout.w}em" style:height="{layout.h}em">
       <Roads roads={map.roads} {ways} {bend} />
       {#each places as box (box.id)}
-        {@const rect = layout.rects.get(box.id)}
+        {const rect = $derived(layout.rects.get(box.id))}
         {#if rect}<div
             class="place grid absolute"
             style={map.paints[box.id]}

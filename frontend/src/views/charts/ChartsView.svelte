@@ -93,7 +93,7 @@
     </p>
   </header>
   {#if reply}
-    {@const shown = reply}
+    {const shown = $derived(reply)}
     <div class="parts grid gap-12" style:--columns={columns}>
       {#each chartsOf(shown) as plan (plan.id)}
         <Chart {plan} reply={shown} span={fetched} onzoom={(asked) => (zoom = asked)} onreset={() => (zoom = null)} />

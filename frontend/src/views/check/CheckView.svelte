@@ -119,8 +119,7 @@
       {/if}
       {#if report && shown}
         <div
-          class="parts grid items-start gap-16"
-          class:outdated={checking.isOutdated}
+          class={['parts grid items-start gap-16', { outdated: checking.isOutdated }]}
           inert={checking.isOutdated}
           data-testid="check-report"
           data-final={isWhole}

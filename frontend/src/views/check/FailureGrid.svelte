@@ -36,11 +36,13 @@
           {#each cells as { effect, finding }, column (column)}
             <td>
               <button
-                class="w-full h-full column middle items-center text-center rounded hue leading-tight"
+                class={[
+                  'w-full h-full column middle items-center text-center rounded hue leading-tight',
+                  { related: finding > 0 && finding === shown.finding?.number },
+                ]}
                 style:--hue={hueOf(effect)}
                 data-state={effect.state}
                 data-testid="check-cell-{service}-{column}"
-                class:related={finding > 0 && finding === shown.finding?.number}
                 aria-pressed={shown.place?.service === service && shown.place.column === column}
                 title="{localize(effect.label)} {localize(effect.length)}"
                 onclick={() => (checking.chosen = { service, column })}

@@ -13,7 +13,7 @@
     <div class="aligned wrapping gap-4-8">
       <h3 class="text-18 hue" style:--hue={findingHue(findings[0]!)}>{localize(findings[0]!.title)}</h3>
       {#each findings as finding (finding.number)}
-        {@const { number, cause, subject, aspect, severity, accepted } = finding}
+        {const { number, cause, subject, aspect, severity, accepted } = $derived(finding)}
         <button
           class="button small max-w-full"
           style:--hue={findingHue(finding)}

@@ -82,7 +82,7 @@
           <Icon name="play" size={0.9} fill />{t(checking.isOpening ? 'check.opening' : 'check.watch')}
         </button>{/if}
       {#if finding?.fix}
-        {@const fixable = { ...finding, fix: finding.fix }}
+        {const fixable = $derived({ ...finding, fix: finding.fix })}
         <button
           class="button primary grow"
           disabled={checking.isOpening}

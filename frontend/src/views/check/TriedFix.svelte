@@ -24,9 +24,7 @@
   <pre
     class="mono rigid border rounded on-ground pad-8-12 leading-tight"
     data-testid="check-diff">{#each fix.diff as line, at (at)}<span
-        class="block"
-        class:text-ok={line.startsWith('+')}
-        class:text-red={line.startsWith('-')}>{line}</span
+        class={['block', { 'text-ok': line.startsWith('+'), 'text-red': line.startsWith('-') }]}>{line}</span
       >{/each}</pre>
 {/if}
 

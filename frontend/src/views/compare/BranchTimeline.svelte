@@ -23,10 +23,10 @@
 <div class="line" role="img" aria-label={label}>
   <div class="track relative rounded on-card">
     {#each bands as band (band.fromNs)}
-      {@const from = clamp(shareOf(window, band.fromNs))}
-      {@const to = clamp(shareOf(window, band.toNs))}
+      {const from = $derived(clamp(shareOf(window, band.fromNs)))}
+      {const to = $derived(clamp(shareOf(window, band.toNs)))}
       {#if to > from}
-        <span class="band clip text-center weight-600 absolute rounded-small" class:none={band.term === null} style:left={percent(from)} style:width={percent(to - from)} style:--shade={termShade(band.term ?? 0)} style:--ink-on={termInk(band.term ?? 0)}>
+        <span class={['band clip text-center weight-600 absolute rounded-small', { none: band.term === null }]} style:left={percent(from)} style:width={percent(to - from)} style:--shade={termShade(band.term ?? 0)} style:--ink-on={termInk(band.term ?? 0)}>
           {band.term === null ? '' : t('time.term', { term: band.term })}
         </span>
       {/if}
@@ -36,7 +36,7 @@
   </div>
   <div class="marks relative muted">
     {#each placed as { mark, share, worded, late } (mark.id)}
-      {#if worded}<span class="clip absolute" class:late style:left={percent(share)}>{say(mark)}</span>{/if}
+      {#if worded}<span class={['clip absolute', { late }]} style:left={percent(share)}>{say(mark)}</span>{/if}
     {/each}
   </div>
 </div>

@@ -106,9 +106,9 @@
       {/each}
     </div>
     {#each GROUPS as group (group)}
-      {@const own = rows.filter((row) => row.group === group)}
-      {@const differing = own.filter((row) => row.differs)}
-      {@const shown = everything ? own : differing}
+      {const own = $derived(rows.filter((row) => row.group === group))}
+      {const differing = $derived(own.filter((row) => row.differs))}
+      {const shown = $derived(everything ? own : differing)}
       {#if own.length > 0}
         <div class="group">
           <h3 class="flex wrapping items-baseline gap-12 below-8">
@@ -120,10 +120,10 @@
               <thead class="sr"><tr><th>{t('compare.thing')}</th><th>{sides[0]?.name}</th><th>{sides[1]?.name}</th></tr></thead>
               <tbody>
                 {#each shown as row (row.key)}
-                  <tr class:differs={row.differs}>
+                  <tr class={{ differs: row.differs }}>
                     <th class="mono" scope="row">{row.name}</th>
-                    <td class:absent={row.left === null}>{row.left ?? t('compare.absent')}</td>
-                    <td class:absent={row.right === null}>{row.right ?? t('compare.absent')}</td>
+                    <td class={{ absent: row.left === null }}>{row.left ?? t('compare.absent')}</td>
+                    <td class={{ absent: row.right === null }}>{row.right ?? t('compare.absent')}</td>
                   </tr>
                 {/each}
               </tbody>

@@ -16,12 +16,12 @@
   {#each rows as row, i (i)}
     <div class="row flex wrapping gap-8">
       {#each row as host (host.id)}
-        <div class="host min-w-0 weight-600 boxed pad-6-8" class:down={!host.up}>
+        <div class={['host min-w-0 weight-600 boxed pad-6-8', { down: !host.up }]}>
           <span class="clip">{host.name}</span>
           <div class="flex wrapping gap-4 above-4">
             {#if i === 0}
               {#each partsOf(host.name) as part (part.id)}
-                {#if part.type === 'component'}<i class="part {part.state} rounded-small" class:leads={part.leader}></i>{/if}
+                {#if part.type === 'component'}<i class={['part', part.state, 'rounded-small', { leads: part.leader }]}></i>{/if}
               {/each}
             {:else}
               {#each podsOf(host.name) as pod (pod.uid)}<i class="pod {podLook(pod)} rounded-small"></i>{/each}

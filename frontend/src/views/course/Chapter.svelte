@@ -73,9 +73,7 @@
     aria-valuenow={reached}
   >
     {#each [...Array(record.steps).keys()] as index (index)}<i
-        class="grow rounded"
-        class:reached={index <= reached}
-        class:read={index === at}
+        class={['grow rounded', { reached: index <= reached, read: index === at }]}
       ></i>{/each}
     <span class="muted rigid" hidden={settings.phone}>{Math.min(at + 1, record.steps)}/{record.steps}</span>
   </div>
@@ -139,8 +137,7 @@
   {/if}
   {#if step}
     <button
-      class="button push-end next"
-      class:primary={!current.damage && !current.is_checking}
+      class={['button push-end next', { primary: !current.damage && !current.is_checking }]}
       disabled={at === reached && (!acts || (step.state !== 'done' && !step.may_skip) || exercise.moving)}
       data-testid="step-next"
       onclick={() => (at < reached ? (at += 1) : ask('next'))}
@@ -148,7 +145,7 @@
       {t(at === reached && step.may_skip ? 'course.anyway' : 'course.next')}
     </button>
   {:else if place?.next && isOwn}
-    {@const { id, title } = place.next}
+    {const { id, title } = $derived(place.next)}
     <button class="button primary grow min-w-0" data-testid="next-chapter" onclick={() => attempts.show(id)}>
       {t('course.nextChapter')}<span class="clip weight-400">{localize(title)}</span>
     </button>

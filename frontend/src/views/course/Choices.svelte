@@ -15,7 +15,7 @@
   data-testid="prediction"
   data-result={right === null ? '' : right === chosen}
 >
-  <p class="text-18 leading-wide" class:weight-600={chosen === null}><Marked text={ask} /></p>
+  <p class={['text-18 leading-wide', { 'weight-600': chosen === null }]}><Marked text={ask} /></p>
   {#if chosen === null}
     {#each options as option, index (index)}
       <button
@@ -30,9 +30,10 @@
   {:else}
     <div class="grid gap-4 one-column" role="status">
       <p
-        class="flex gap-6 text-18 weight-600"
-        class:text-ok={right === chosen}
-        class:text-amber={right !== null && right !== chosen}
+        class={[
+          'flex gap-6 text-18 weight-600',
+          { 'text-ok': right === chosen, 'text-amber': right !== null && right !== chosen },
+        ]}
       >
         {#if right !== null}<Icon name={right === chosen ? 'tick' : 'cross'} />{/if}
         <span class="min-w-0">

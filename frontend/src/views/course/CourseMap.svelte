@@ -37,11 +37,10 @@
   </div>
   <ol class="grid gap-8 tiles">
     {#each course.chapters as { id, title, text, minutes }, index (id)}
-      {@const card = isDone(id) ? undefined : begun(id)}
+      {const card = $derived(isDone(id) ? undefined : begun(id))}
       <li class="grid">
         <a
-          class="boxed hoverable flex gap-12 pad-8-12 text-ink"
-          class:winning={id === next?.id}
+          class={['boxed hoverable flex gap-12 pad-8-12 text-ink', { winning: id === next?.id }]}
           href="#/exercise/{id}"
           style:--hue="var(--{isDone(id) ? 'ok' : card || id === next?.id ? 'brass' : 'muted'})"
           data-testid="chapter-{id}"

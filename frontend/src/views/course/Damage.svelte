@@ -11,7 +11,7 @@
 </script>
 
 {#if step.damage}
-  {@const { damage } = step}
+  {const damage = $derived(step.damage)}
   <div class="notice grid gap-8 one-column rigid" style:--hue="var(--amber)" role="status" data-testid="step-damage">
     <p class="keep-words leading-wide">
       <Marked text={damage.text} />

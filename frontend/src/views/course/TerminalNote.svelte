@@ -31,7 +31,7 @@
 </script>
 
 {#if shown && shell}
-  {@const hosts = { host: shell.machine, home: shell.firstMachine }}
+  {const hosts = $derived({ host: shell.machine, home: shell.firstMachine })}
   <div class="aligned between gap-8 pad-4-8 tinted rigid" style:--hue="var(--amber)" data-testid="terminal-note">
     <p class="min-w-0 keep-words" role="status"><Marked text={t(`course.terminal.${shown}`, hosts)} /></p>
     {#if shown !== 'directory'}<button class="button rigid" onclick={leave}>

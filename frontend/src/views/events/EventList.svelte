@@ -108,12 +108,12 @@
         onnewer={() => void reader.newer()}
       >
         {#snippet row(item)}
-          <div class="row grid items-center h-full nowrap gap-8 pad-0-16" class:quiet={item.quiet} data-type={item.type}>
+          <div class={['row grid items-center h-full nowrap gap-8 pad-0-16', { quiet: item.quiet }]} data-type={item.type}>
             <span class="mono time muted">{clockText(item.t_ns)}</span>
             <span class="glyph"><Glyph protocol={item.protocol} size={0.9} hollow={item.part === 'response'} /></span>
             <span class="clip ends">{shortName(item.source)}{item.target ? ` → ${shortName(item.target)}` : ''}</span>
             <span class="clip kind muted">{item.protocol ? t(`protocol.${item.protocol}`) : tryText(`event.type.${item.type}`, item.type)}</span>
-            <span class="clip mono title" class:text-red={item.type === 'MessageDropped' || item.type === 'ProcessExited' || item.type === 'HostCrashed'}><Name text={eventTitle(item)} /></span>
+            <span class={['clip mono title', { 'text-red': item.type === 'MessageDropped' || item.type === 'ProcessExited' || item.type === 'HostCrashed' }]}><Name text={eventTitle(item)} /></span>
             <span class="flow mono muted">{item.flow > 0 ? `#${item.flow}` : ''}</span>
           </div>
         {/snippet}

@@ -93,7 +93,7 @@
             {#if item.kind === 'line'}
               <p class="line mono {item.level} block h-full tight overflow-hidden" title={localize(item.text)}><span class="muted">{item.stamp}</span> {localize(item.text)}</p>
             {:else}
-              <p class="state aligned h-full tight gap-8 overflow-hidden weight-600" class:text-red={['ProcessExited', 'ProcessHung', 'HostCrashed'].includes(item.type)}>
+              <p class={['state aligned h-full tight gap-8 overflow-hidden weight-600', { 'text-red': ['ProcessExited', 'ProcessHung', 'HostCrashed'].includes(item.type) }]}>
                 <span class="mono time muted weight-400">{clockText(item.t_ns)}</span>
                 <Icon name={['ProcessExited', 'HostCrashed'].includes(item.type) ? 'cross' : item.type === 'ProcessHung' ? 'hang' : 'chevron'} size={0.95} />
                 <span class="who">{fullName(item.source)}</span>

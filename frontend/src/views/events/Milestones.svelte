@@ -22,7 +22,7 @@
         <li>
           <button class="list-row grid" title={t('events.at')} onclick={() => store.scrubTo(mark.t_ns)}>
             <span class="mono muted">{clockText(mark.t_ns)}</span>
-            <span class:text-red={BAD.includes(mark.kind)} class:strong={mark.prominent}>{markSentence(mark)}</span>
+            <span class={{ 'text-red': BAD.includes(mark.kind), strong: mark.prominent }}>{markSentence(mark)}</span>
           </button>
         </li>
       {:else}<li class="muted">{t('events.none')}</li>{/each}

@@ -115,13 +115,11 @@
         <!-- The list handles the keys itself. -->
         <!-- svelte-ignore a11y_click_events_have_key_events -->
         <div
-          class="item overflow-hidden"
+          class={['item overflow-hidden', { later: first + i >= happened, next: first + i === happened && happened > 0 }]}
           role="option"
           id="{testid}-{item.event}"
           tabindex="-1"
           aria-selected={item.event === selected}
-          class:later={first + i >= happened}
-          class:next={first + i === happened && happened > 0}
           data-later={t('inspect.later')}
           style:height="{px}px"
           onclick={() => onselect(item)}

@@ -43,15 +43,15 @@
   <p class="notice brass text-18" role="status" data-testid="exam-ended"><b>{t(exam.is_time_up ? 'exam.timeUp' : 'exam.over')}</b> {t(runsOn ? 'exam.runsOn' : 'exam.noMoreWork')}</p>
   <section class="card grid gap-12 one-column" data-testid="exam-result">
     <h3 class="text-24">{t('exam.result', { ...total, percent: percentOf(total) })}</h3>
-    {#if exam.pass_mark}{@const passes = percentOf(total) >= exam.pass_mark}<p class="text-20 weight-650 {passes ? 'text-ok' : 'text-red'}" data-testid="exam-verdict">{t(passes ? 'exam.passed' : 'exam.failed', { mark: exam.pass_mark })}</p>{/if}
+    {#if exam.pass_mark}{const passes = $derived(percentOf(total) >= exam.pass_mark)}<p class="text-20 weight-650 {passes ? 'text-ok' : 'text-red'}" data-testid="exam-verdict">{t(passes ? 'exam.passed' : 'exam.failed', { mark: exam.pass_mark })}</p>{/if}
     <Meter share={total.earned / Math.max(1, total.points)} hue="ok" />
     <table class="table">
       <thead><tr><th>{t('exercise.task')}</th><th>{t('exam.points')}</th></tr></thead>
       {#each byTopic(exam.exercises) as { topic, cards } (topic)}
-        {@const own = pointsOf(cards)}
+        {const own = $derived(pointsOf(cards))}
         <tbody data-testid="domain-{topic}">
           <tr class="weight-650 text-brass"><td>{t(`exercise.topic.${topic}`)}</td><td class="nowrap">{own.earned}/{own.points} ({percentOf(own)} %)</td></tr>
-          {#each cards as card (card.id)}<tr><td><Marked text={card.title} /></td><td class="nowrap" class:text-ok={card.state === 'passed'}>{card.earned}/{card.points}</td></tr>{/each}
+          {#each cards as card (card.id)}<tr><td><Marked text={card.title} /></td><td class={['nowrap', { 'text-ok': card.state === 'passed' }]}>{card.earned}/{card.points}</td></tr>{/each}
         </tbody>
       {/each}
     </table>

@@ -40,4 +40,4 @@
   });
 </script>
 
-<span class="inline-aligned rigid gap-6 weight-650 text-18" class:text-red={leftS < WARNS_S} role="timer" data-testid="exam-clock"><Icon name="clock" /><span class="sr">{t('exam.left')}</span>{minutesText(leftS)}</span>
+<span class={['inline-aligned rigid gap-6 weight-650 text-18', { 'text-red': leftS < WARNS_S }]} role="timer" data-testid="exam-clock"><Icon name="clock" /><span class="sr">{t('exam.left')}</span>{minutesText(leftS)}</span>

@@ -48,7 +48,7 @@
     </div>
     {#if open}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class="task grid gap-16 pad-8-16 scroll" class:brief={isBrief} tabindex="0">
+      <div class={['task grid gap-16 pad-8-16 scroll', { brief: isBrief }]} tabindex="0">
         {#if isBrief || !isOwn}
           <section class="grid gap-2 content-start one-column" data-testid="last-changes">
             <h3>{t(record.debrief ? 'exercise.lastChanges' : 'exercise.lastChange')}</h3>

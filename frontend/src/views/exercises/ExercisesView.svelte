@@ -67,7 +67,7 @@
         <h2>{t('view.exercises')}</h2>
         <span class="muted grow nowrap" data-testid="exercises-passed">{#if attempts.list}{t('exercise.passedCount', { passed: passed(cards), count: cards.length })}{/if}</span>
         <button class="button no-phone" data-need="present" data-testid="open-roster" onclick={() => teaching.openDesk()}><Icon name="projector" size={1.1} />{t('roster.title')}</button>
-        <button class="button" title={t('exercise.resume')} onclick={() => picker.click()}><Icon name="file" size={1.1} /><span class:sr={settings.phone}>{t('exercise.resume')}</span></button>
+        <button class="button" title={t('exercise.resume')} onclick={() => picker.click()}><Icon name="file" size={1.1} /><span class={{ sr: settings.phone }}>{t('exercise.resume')}</span></button>
         <button class="button" disabled={cards.every(({ state }) => state === 'new')} data-testid="hand-in" onclick={() => (handingIn = true)}><Icon name="share" size={1.1} />{t('exercise.handIn')}</button>
       </header>
       <p class="muted leading-wide">{t('exercise.lead')}{#each attempts.list?.exams ?? [] as each (each.id)}{' · '}<a class="text-blue" href="#/exercises/{each.id}">{localize(each.title)}</a>{/each}</p>
@@ -81,7 +81,7 @@
         {@render waiting()}
       {/each}
       {#each attempts.list?.exams ?? [] as each (each.id)}
-        <section class="card aligned wrapping gap-16" class:running={each.left_s}>
+        <section class={['card aligned wrapping gap-16', { running: each.left_s }]}>
           <div class="grow">
             <h3>{localize(each.title)}</h3>
             <p class="muted">{t('exam.facts', { count: each.exercises.length, minutes: each.minutes })}</p>

@@ -21,7 +21,7 @@
   <span class="disc hue" aria-hidden="true">{#if icon}<Icon name={icon} size={1.05} />{/if}</span>
   <div class="grid grow min-w-0 gap-4 one-column">
     <p class="weight-600 text-18">{record.goals.indexOf(goal) + 1}. <Marked text={goal.text} /></p>
-    <p class="weight-600" class:hue={hue !== 'grey'} class:muted={hue === 'grey'}>{t(`exercise.goal.${goal.state}`, { goals: awaited.join(', '), held: goal.held_s, holds: goal.holds_s })}</p>
+    <p class={['weight-600', { hue: hue !== 'grey', muted: hue === 'grey' }]}>{t(`exercise.goal.${goal.state}`, { goals: awaited.join(', '), held: goal.held_s, holds: goal.holds_s })}</p>
     {#if goal.state === 'holding'}<Meter share={goal.held_s / goal.holds_s} />{/if}
     {#if hasFacts}
       <dl class="grid gap-4-8 break-anywhere">

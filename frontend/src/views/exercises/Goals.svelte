@@ -20,7 +20,7 @@
   <section class="grid gap-6 one-column" data-testid="rules">
     <h3>{t('exercise.rules')}</h3>
     {#each record.rules as rule, index (index)}
-      <p class="flex gap-8 leading-wide" class:text-red={rule.is_broken}>
+      <p class={['flex gap-8 leading-wide', { 'text-red': rule.is_broken }]}>
         <Icon name={rule.is_broken ? 'cross' : 'shield'} tone={rule.is_broken ? 'red-ink' : 'muted'} />
         <span class="min-w-0">{#if rule.is_broken}<b>{t('exercise.broken')}</b>{' '}{/if}<Marked text={rule.text} /></span>
       </p>

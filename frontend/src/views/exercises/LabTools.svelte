@@ -60,8 +60,8 @@
       <Icon name="undo" size={1.1} />{t('exercise.undo')}{#if last}<code class="mono muted clip weight-400">{last.text}</code>{/if}
     </button>
   {/if}
-  <button class="button rigid" disabled={exercise.moving} title={t('exercise.restart')} data-testid="exercise-restart" onclick={() => (dialogs.restart = true)}><Icon name="again" size={1.1} /><span class:sr={isNarrow}>{t('exercise.restart')}</span></button>
-  <button class="button rigid push-end" aria-pressed={isFast} title={t('exercise.waitHint', { seconds: waitS })} data-testid="exercise-wait" onmousedown={(event) => event.preventDefault()} onclick={isFast ? slowDown : speedUp}><Icon name="skip" size={1.1} /><span class:sr={settings.phone && !record.steps}>{hurry ? t('exercise.skipping', { seconds: Math.max(0, hurry.untilS - store.second) }) : t('exercise.wait', { seconds: waitS })}</span></button>
+  <button class="button rigid" disabled={exercise.moving} title={t('exercise.restart')} data-testid="exercise-restart" onclick={() => (dialogs.restart = true)}><Icon name="again" size={1.1} /><span class={{ sr: isNarrow }}>{t('exercise.restart')}</span></button>
+  <button class="button rigid push-end" aria-pressed={isFast} title={t('exercise.waitHint', { seconds: waitS })} data-testid="exercise-wait" onmousedown={(event) => event.preventDefault()} onclick={isFast ? slowDown : speedUp}><Icon name="skip" size={1.1} /><span class={{ sr: settings.phone && !record.steps }}>{hurry ? t('exercise.skipping', { seconds: Math.max(0, hurry.untilS - store.second) }) : t('exercise.wait', { seconds: waitS })}</span></button>
   {#if !record.steps}
     <Dropdown class="button rigid" label={t('view.more')} testid="exercise-more" opens={settings.phone ? 'above-end' : 'below-end'}>
       {#snippet face()}<Icon name="ellipsis" />{/snippet}

@@ -14,7 +14,7 @@
 </script>
 
 {#if setback && setback.t_ns !== dismissedNs}
-  {@const { action, kind } = setback}
+  {const { action, kind } = $derived(setback)}
   <div class="notice flex items-start gap-8 rigid" style:--hue="var(--{kind === 'rule' ? 'red' : 'amber'})" role="alert" data-testid="setback">
     <div class="grid grow min-w-0 gap-6 one-column">
       <p class="text-18"><b>{t(`exercise.setback.${kind}`)}</b> <Marked text={setback.text} /></p>

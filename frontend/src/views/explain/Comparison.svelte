@@ -39,14 +39,14 @@
 </script>
 
 {#snippet half(side: Side | null, changed: boolean)}
-  <td class="half text-start" class:wins={side?.wins} class:refused={side?.refusedBy} class:changed>
+  <td class={['half text-start', { wins: side?.wins, refused: side?.refusedBy, changed }]}>
     {#if !side}<span class="muted">{t('explain.absent')}</span>
     {:else if side.refusedBy}
       <span class="inline-aligned text-red weight-600 gap-4"><Icon name="cross" size={1} />{nameOf(side.refusedBy)}</span> <span class="muted">{side.reasons.join('; ')}</span>
     {:else if side.total === null}
-      {#if side.wins}<span class="sum inline-aligned gap-4 text-18" class:text-brass={side.wins}><Icon name="star" size={0.95} fill />{t('explain.wins')}</span>{:else}<span class="inline-aligned text-ok weight-600 gap-4"><Icon name="tick" size={1} />{t('sched.passed')}</span>{/if}
+      {#if side.wins}<span class={['sum inline-aligned gap-4 text-18', { 'text-brass': side.wins }]}><Icon name="star" size={0.95} fill />{t('explain.wins')}</span>{:else}<span class="inline-aligned text-ok weight-600 gap-4"><Icon name="tick" size={1} />{t('sched.passed')}</span>{/if}
     {:else}
-      <span class="sum inline-aligned gap-4 text-18" class:text-brass={side.wins}>{#if side.wins}<Icon name="star" size={0.95} fill /><span class="sr">{t('explain.wins')}</span>{/if}<b class="weight-650">{side.total}</b></span>
+      <span class={['sum inline-aligned gap-4 text-18', { 'text-brass': side.wins }]}>{#if side.wins}<Icon name="star" size={0.95} fill /><span class="sr">{t('explain.wins')}</span>{/if}<b class="weight-650">{side.total}</b></span>
       <span class="bar overflow-hidden inline-flex rounded-small" style:width="{(72 * side.total) / largest}%" aria-hidden="true">
         {#each inOrder(side) as part (part.plugin)}{#if part.weighted > 0}<i style:flex-grow={part.weighted} style:background={colour(part.plugin)} title="{nameOf(part.plugin)} {part.weighted}"></i>{/if}{/each}
       </span>
@@ -68,12 +68,12 @@
     <button class="button small" disabled={!explaining.changed} onclick={() => explaining.keep()} data-testid="explain-keep"><Icon name="save" size={0.9} />{t('explain.keep')}</button>
   </div>
   {#if moved.length > 0}
-    <p class="toolbar" data-testid="explain-moves"><b class="weight-650">{t('explain.moves')}</b>{#each moved.slice(0, 12) as one (one.pod)}<button class="tag move" class:on={one.pod === explaining.answer?.pod} disabled={one.now === undefined} onclick={() => (explaining.pod = one.pod)}><span class="mono">{shortPod(one.pod)}</span> {where(one.before)} <span aria-hidden="true">→</span> <b class="weight-650">{where(one.now)}</b></button>{/each}{#if moved.length > 12}<span class="muted">{t('sched.more', { count: moved.length - 12 })}</span>{/if}</p>
+    <p class="toolbar" data-testid="explain-moves"><b class="weight-650">{t('explain.moves')}</b>{#each moved.slice(0, 12) as one (one.pod)}<button class={['tag move', { on: one.pod === explaining.answer?.pod }]} disabled={one.now === undefined} onclick={() => (explaining.pod = one.pod)}><span class="mono">{shortPod(one.pod)}</span> {where(one.before)} <span aria-hidden="true">→</span> <b class="weight-650">{where(one.now)}</b></button>{/each}{#if moved.length > 12}<span class="muted">{t('sched.more', { count: moved.length - 12 })}</span>{/if}</p>
   {/if}
   {#if plugins.length > 0}
     <ul class="toolbar legend" aria-label={t('explain.legend')}>
       {#each plugins as [plugin, weight] (plugin)}
-        <li class="tag" class:changed={before.has(plugin) && before.get(plugin) !== weight}><i style:background={colour(plugin)} aria-hidden="true"></i>{nameOf(plugin)} <span class="mono">{before.has(plugin) && before.get(plugin) !== weight ? t('explain.weight.change', { before: before.get(plugin) ?? 0, now: weight }) : t('sched.weight', { weight })}</span></li>
+        <li class={['tag', { changed: before.has(plugin) && before.get(plugin) !== weight }]}><i style:background={colour(plugin)} aria-hidden="true"></i>{nameOf(plugin)} <span class="mono">{before.has(plugin) && before.get(plugin) !== weight ? t('explain.weight.change', { before: before.get(plugin) ?? 0, now: weight }) : t('sched.weight', { weight })}</span></li>
       {/each}
     </ul>
   {/if}
@@ -86,7 +86,7 @@
       </thead>
       <tbody>
         {#each rows as pair (pair.node)}
-          <tr class:differs={differs(pair)} data-testid="pair-{pair.node}" data-differs={differs(pair)}>
+          <tr class={{ differs: differs(pair) }} data-testid="pair-{pair.node}" data-differs={differs(pair)}>
             <th class="text-start break-anywhere" scope="row">{pair.node}</th>
             {@render half(pair.before, false)}
             {@render half(pair.now, differs(pair))}

@@ -12,7 +12,7 @@
 </script>
 
 <div class="verdict grid rigid gap-8" aria-live="polite">
-  <p class="notice brass why flex items-start gap-8" class:red={answer.selected === null} data-testid="explain-why"><Icon name={answer.selected ? 'star' : 'cross'} size={1.1} fill={answer.selected !== null} /><span><b class="weight-650">{t('explain.why')}</b> {localize(answer.why)}{#each answer.causes as cause, i (i)}<span class="cause block weight-600" data-testid="explain-cause">{localize(cause)}</span>{/each}</span></p>
+  <p class={['notice brass why flex items-start gap-8', { red: answer.selected === null }]} data-testid="explain-why"><Icon name={answer.selected ? 'star' : 'cross'} size={1.1} fill={answer.selected !== null} /><span><b class="weight-650">{t('explain.why')}</b> {localize(answer.why)}{#each answer.causes as cause, i (i)}<span class="cause block weight-600" data-testid="explain-cause">{localize(cause)}</span>{/each}</span></p>
   {#if answer.fixes.length > 0}
     <div class="fixes grid gap-6" data-testid="explain-fixes">
       <b class="weight-650">{t('explain.fixes')}</b>

@@ -87,7 +87,7 @@
 <svelte:window onkeydowncapture={(event) => decided && tab === 'play' && playerKeys(player, event)} />
 
 <section class="view h-full keep-words" aria-label={t('explain.title')} data-testid="explain-view">
-  <div class="parts grid h-full" class:wide={!showsInput}>
+  <div class={['parts grid h-full', { wide: !showsInput }]}>
     {#if showsInput}<InputPanel bind:this={texts} />{/if}
     <div class="main column min-w-0 min-h-0 gap-8 pad-8-16">
       <div class="toolbar">
@@ -113,7 +113,7 @@
           </h2>
           <CycleRail {player} {pluginsAt} />
           {#if over}<DecisionResult {answer} />
-          {:else}<p class="notice brass" aria-live="polite" class:red={player.seen.step === 'PostFilter'}>{stepText(decided, player.seen.step, pluginsAt(player.seen.step))}</p>{/if}
+          {:else}<p class={['notice brass', { red: player.seen.step === 'PostFilter' }]} aria-live="polite">{stepText(decided, player.seen.step, pluginsAt(player.seen.step))}</p>{/if}
           {#if decided.nodes.length > 0}<DecisionMatrix decision={decided} seen={player.seen} onnode={(name) => texts?.show({ kind: 'Node', namespace: '', name: `${name}${explaining.end}` })} />{/if}
           {#if answer.all_nodes > decided.nodes.length && decided.nodes.length > 0}<p class="muted">{t('sched.listed', { all: answer.all_nodes, listed: decided.nodes.length })}</p>{/if}
           {#if over && decided.preemption}<Evictions room={decided.preemption} />{/if}

@@ -79,7 +79,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_static_element_interactions -->
-<div class="column min-w-0 min-h-0 line-right" class:over ondragover={(event) => { event.preventDefault(); over = true; }} ondragleave={() => (over = false)} ondropcapture={drop} onkeydown={keys}>
+<div class={['column min-w-0 min-h-0 line-right', { over }]} ondragover={(event) => { event.preventDefault(); over = true; }} ondragleave={() => (over = false)} ondropcapture={drop} onkeydown={keys}>
   <div class="bar flex gap-6 pad-8-12">
     <select class="button min-w-0" aria-label={t('explain.examples')} value={explaining.example} onchange={(event) => take(event.currentTarget.value)} data-testid="explain-example">
       <option value="" disabled>{t('explain.examples')}</option>

@@ -13,9 +13,9 @@
 <!-- Scrollable by keyboard, because its buttons are focusable. -->
 <ol class="scroll flex rigid gap-6" aria-label={t('explain.queue')} data-testid="explain-queue">
   {#each explaining.answers.slice(0, MOST) as one, i (one.pod)}
-    {@const known = i < at || decided || i > at}
+    {const known = $derived(i < at || decided || i > at)}
     <li class="rigid nowrap">
-      <button class="tag" class:on={one.pod === shown} aria-current={one.pod === shown ? 'step' : undefined} onclick={() => onchoose(one.pod)} data-testid="explain-pod">
+      <button class={['tag', { on: one.pod === shown }]} aria-current={one.pod === shown ? 'step' : undefined} onclick={() => onchoose(one.pod)} data-testid="explain-pod">
         <span class="number muted">{i + 1}</span>
         <span class="mono name min-w-0 weight-600 tight overflow-hidden">{shortPod(one.pod)}</span>
         {#if known}

@@ -35,7 +35,7 @@
   }
 </script>
 
-<div class="sheet cover" class:hidden={!shown} data-testid="explain-{sheet}">
+<div class={['sheet cover', { hidden: !shown }]} data-testid="explain-{sheet}">
   {#if failed}<p class="muted pad-16">{t('app.failed')}</p>{:else if !editor}<p class="muted pad-16">{t('inspect.loading')}</p>{/if}
   <div class="cover" bind:this={place}></div>
 </div>

@@ -17,7 +17,7 @@
   <p class="muted">{t('explain.weights.hint', { scheduler: explaining.scheduler })}</p>
   <ul class="grid gap-4">
     {#each explaining.weights as [plugin, weight] (plugin)}
-      <li class="grid items-center rounded-small pad-6-8" class:changed={before.has(plugin) && before.get(plugin) !== weight}>
+      <li class={['grid items-center rounded-small pad-6-8', { changed: before.has(plugin) && before.get(plugin) !== weight }]}>
         <span class="name break-anywhere full-row">{nameOf(plugin)} <span class="mono muted tight">{plugin}</span></span>
         <input class="w-full" type="range" min="0" max={Math.max(LARGEST, weight)} value={weight} aria-label={t('explain.weight', { plugin })} oninput={(event) => weigh(plugin, event.currentTarget.value)} data-testid="weight-{plugin}" />
         <input class="mono on-ground" type="number" min="0" max="100" value={weight} aria-label={t('explain.weight.number', { plugin })} onchange={(event) => weigh(plugin, event.currentTarget.value)} />

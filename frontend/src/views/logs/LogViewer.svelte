@@ -38,8 +38,7 @@
 
 <section
   bind:this={frame}
-  class="column on-bar rounded-card overflow-hidden"
-  class:large={isLarge}
+  class={['column on-bar rounded-card overflow-hidden', { large: isLarge }]}
   style:--x={place && `${place.x}px`}
   style:--y={place && `${place.y}px`}
   tabindex="-1"

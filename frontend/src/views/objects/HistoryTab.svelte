@@ -63,7 +63,7 @@
 <div class="history grid h-full" data-testid="object-history">
   <ol class="scroll line-right pad-8">
     {#each versions as version (version.revision)}
-      <li class:on={version === shown} class:present={version === present}>
+      <li class={{ on: version === shown, present: version === present }}>
         <button class="list-row version grid tight gap-2" data-testid="version-{version.revision}" aria-pressed={version === shown} onclick={() => (chosen = version.revision)}>
           <span class="top flex items-baseline gap-8"><b class="mono">{version.revision}</b><span class="verb {version.verb}">{t(`objects.verb.${version.verb}`)}</span><span class="mono muted">{clockText(version.t_ns)}</span></span>
           {#if version.writer}<span class="clip mono who">{version.writer.user} · {version.writer.agent}</span>{/if}

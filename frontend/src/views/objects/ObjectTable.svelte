@@ -106,20 +106,19 @@
 </script>
 
 <div class="scroll grow min-h-0" bind:this={scroller}>
-  <table class="table" class:brief={isBrief} data-testid="objects-table">
+  <table class={['table', { brief: isBrief }]} data-testid="objects-table">
     <thead class="on-ground">
       <tr>
         <td class="mark"></td>
         {#each columns as { id, title } (id)}
-          {@const direction = sort?.id === id ? sort.direction : 0}
+          {const direction = $derived(sort?.id === id ? sort.direction : 0)}
           <th aria-sort={direction === 0 ? undefined : direction > 0 ? 'ascending' : 'descending'}>
             <button
-              class="touch aligned gap-2 w-full weight-600"
-              class:text-ink={direction !== 0}
+              class={['touch aligned gap-2 w-full weight-600', { 'text-ink': direction !== 0 }]}
               data-testid="column-{id}"
               onclick={() => sortBy(id)}
             >
-              {title}<span class:unseen={direction === 0} aria-hidden="true">{direction < 0 ? '↓' : '↑'}</span>
+              {title}<span class={{ unseen: direction === 0 }} aria-hidden="true">{direction < 0 ? '↓' : '↑'}</span>
             </button>
           </th>
         {/each}
@@ -129,16 +128,14 @@
       <!-- Keyed by place: changing the texts of rows is much faster than replacing the rows. -->
       {#each sorted.slice(0, count) as row, place (place)}
         <tr
-          class={HEALTH_CLASS[row.health]}
-          class:selected={row.id === selected}
-          class:deleting={row.deleting}
+          class={[HEALTH_CLASS[row.health], { selected: row.id === selected, deleting: row.deleting }]}
           data-health={row.health}
           onclick={() => onselect(row)}
           oncontextmenu={(event) => openMenu(event, choiceOf(row))}
         >
           <td class="mark"><HealthMark health={row.health} /></td>
           {#each columns as column (column.id)}
-            {@const cell = column.cell(row)}
+            {const cell = $derived(column.cell(row))}
             {#if column.id === 'name'}
               <td>
                 <!-- Its click is handled by the row. -->
@@ -150,7 +147,7 @@
                   onkeydown={moveFocus}
                 >
                   {#if isBrief && !kind}<span class="muted clip">{row.kind}</span>{/if}
-                  <span class="mono tight min-w-0" class:text-blue={row.health === 'ok'} title={row.name}>
+                  <span class={['mono tight min-w-0', { 'text-blue': row.health === 'ok' }]} title={row.name}>
                     {#if isBrief || settings.phone || row.name.length > LONG_TEXT}<Name
                         text={row.name}
                       />{:else}{row.name}{/if}
@@ -158,12 +155,12 @@
                 </button>
               </td>
             {:else}
-              {@const text = cellText(cell, store.second)}
+              {const text = $derived(cellText(cell, store.second))}
               <td
-                class="tight"
-                class:clip={isBrief || text.length > LONG_TEXT}
-                class:mono={kind && !isBrief}
-                class:muted={isEmpty(cell)}
+                class={[
+                  'tight',
+                  { clip: isBrief || text.length > LONG_TEXT, mono: kind && !isBrief, muted: isEmpty(cell) },
+                ]}
                 title={text}
               >
                 {text}

@@ -59,9 +59,7 @@
 </script>
 
 <section
-  class="view grid h-full"
-  class:open={selected !== null}
-  class:narrow
+  class={['view grid h-full', { open: selected !== null, narrow }]}
   bind:clientWidth={width}
   data-testid="objects-view"
 >
@@ -71,9 +69,8 @@
     </button>
     {#each kinds as { kind: item, count } (item.resource)}
       <button
-        class="list-row between"
+        class={['list-row between', { none: count === 0 }]}
         aria-pressed={resource === item.resource}
-        class:none={count === 0}
         data-testid="kind-{item.resource}"
         onclick={() => (resource = item.resource)}
       >

@@ -65,7 +65,7 @@
             {#each view.standing as item, i (i)}
               <tr class={item.state}>
                 <th scope="row"><span>{t(`objectStatus.key.${item.key}`)}</span>{#if item.name}<span class="mono name block tight">{item.name}</span>{/if}</th>
-                <td class="mono" class:nowrap={item.wanted_count !== null}>{wanted(item)}</td>
+                <td class={['mono', { nowrap: item.wanted_count !== null }]}>{wanted(item)}</td>
                 <td class="mono">
                   {actual(item)}
                   {#if item.wanted_count}<span class="track block overflow-hidden rounded-small above-4" aria-hidden="true"><span class="block h-full" style:width="{share(item) * 100}%"></span></span>{/if}

@@ -204,7 +204,7 @@
   {/if}
   <div class="place grow min-h-0 relative line-top">
     {#if failed}<p class="muted pad-16">{t('app.failed')}</p>{:else if !editor}<p class="muted pad-16">{t('inspect.loading')}</p>{/if}
-    <div class="cover" class:hidden={review !== null} bind:this={place}></div>
+    <div class={['cover', { hidden: review !== null }]} bind:this={place}></div>
     {#if review}<div class="diff cover"><Diff before={review.before} after={review.after} {split} label={t('objects.diff')} /></div>{/if}
   </div>
 </div>

@@ -10,8 +10,7 @@
 </script>
 
 <span
-  class="words minor hue"
-  class:weight-600={note.tone !== 'plain'}
+  class={['words minor hue', { 'weight-600': note.tone !== 'plain' }]}
   style:--hue={hueOf(note.tone)}
   title={note.whole ?? note.text}
 >

@@ -68,13 +68,12 @@
       {/each}
     </svg>
     {#each exchanges as each (keyOf(each))}
-      {@const [course] = coursesOf(each.ends)}
+      {const [course] = $derived(coursesOf(each.ends))}
       {#if course}
         <div
-          class="label fig-loose"
+          class={['label fig-loose', { beside: course.side }]}
           style:translate="calc({course.label.x}em - {course.align * 100}%) calc({course.label.y}em - {50 -
             50 * (course.side ?? 0)}%)"
-          class:beside={course.side}
           data-testid="hop-{keyOf(each)}"
         >
           <ArrowLabel arrow={{ ...each.arrow, label: labelOf(each, course) }} />

@@ -63,8 +63,7 @@
   <!-- What scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <section
-    class="figure h-full w-full"
-    class:scroll={plan.scrolls}
+    class={['figure h-full w-full', { scroll: plan.scrolls }]}
     style:font-size={map.width > 0 ? `${plan.em}px` : undefined}
     tabindex={plan.scrolls ? 0 : undefined}
     aria-label={t(task ? 'workspace.nodes' : 'view.overview')}
@@ -75,11 +74,9 @@
   >
     {#if map.width > 0}
       <div
-        class="cluster-map relative"
-        class:lesson={map.isLesson}
+        class={['cluster-map relative', { lesson: map.isLesson, telling: map.focus?.isStory }]}
         style:height="{plan.height}em"
         data-testid="overview"
-        class:telling={map.focus?.isStory}
         data-level={plan.inside.level}
         bind:this={root}
       >
@@ -88,7 +85,7 @@
         {#if !task}<ControlPlane />{/if}
         <Waiting />
         {#each map.hasWorkers ? plan.workers : [] as [name, rect] (name)}
-          {@const machine = map.machines.get(name)}
+          {const machine = $derived(map.machines.get(name))}
           {#if machine}<WorkerView {machine} {rect} />{/if}
         {/each}
         {#if plan.services.h > 0}<ServiceRow />{/if}

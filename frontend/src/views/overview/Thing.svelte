@@ -24,10 +24,7 @@
 </script>
 
 <div
-  class="thing fig-box {box.tone} {look}"
-  class:faint={box.faint}
-  class:missing={box.missing}
-  class:changed={changes.has(box)}
+  class={['thing fig-box', box.tone, look, { faint: box.faint, missing: box.missing, changed: changes.has(box) }]}
   style="{styleOf(rect)};{paint}"
   style:--hue={hueOf(box.tone)}
   {title}

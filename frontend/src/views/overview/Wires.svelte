@@ -83,8 +83,7 @@
 <svg class="fig-lines overlay" stroke-width={plan.em * 0.11} aria-hidden="true">
   {#each wires() as { id, points, tone, watches } (id)}
     {#if !id.startsWith('link/')}<path
-        class="wire"
-        class:unseen={isTaken(id) && tone === 'plain'}
+        class={['wire', { unseen: isTaken(id) && tone === 'plain' }]}
         d={pathIn(points)}
         data-wire={id}
         data-watch={watches ? id : undefined}

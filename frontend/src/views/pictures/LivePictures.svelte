@@ -48,7 +48,7 @@
 </script>
 
 <div class="live grid h-full one-column" data-testid="pictures">
-  <div class="flex wrapping items-center gap-8 pad-8-16" class:line-bottom={presentation.hasControls}>
+  <div class={['flex wrapping items-center gap-8 pad-8-16', { 'line-bottom': presentation.hasControls }]}>
     {#if presentation.hasControls && picture}
       <select class="button" aria-label={t('view.pictures')} data-testid="picture-name" value={picture.name} onchange={(event) => show(event.currentTarget.value)}>
         {#each groupBy(pictures, ({ topic }) => localize(topic)) as [topic, group] (topic)}

@@ -28,7 +28,7 @@
   <h3 class="below-8">{t(title, { member: memberHost(candidate.raft.member), term: counting.term })}</h3>
   <div class="bar aligned gap-4 below-8" role="img" aria-label={t('raft.votesOf', { have: granted, need: counting.needed })}>
     {#each { length: members.length } as _, i (i)}
-      <i class="rounded-small" class:full={i < granted}></i>
+      <i class={['rounded-small', { full: i < granted }]}></i>
       {#if i + 1 === counting.needed}<b class="rounded-small"></b>{/if}
     {/each}
     <span class="muted">{t('raft.votesOf', { have: granted, need: counting.needed })}</span>

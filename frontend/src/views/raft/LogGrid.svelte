@@ -36,7 +36,7 @@
       {#if looked}{about(looked)}{:else if newest}{t('raft.newest')} {entry(newest)}{/if}
     </p>
   </div>
-  <div class="parts grid items-center gap-4" class:roomy class:many={members.length > 5} style:--columns={columns.length} role="table" aria-label={t('raft.log')}>
+  <div class={['parts grid items-center gap-4', { roomy, many: members.length > 5 }]} style:--columns={columns.length} role="table" aria-label={t('raft.log')}>
     <div class="row" role="row">
       {#each ['member', 'term', 'believes', 'vote', 'commit', 'applied'] as const as name (name)}
         <span class="muted nowrap" role="columnheader">{t(`raft.column.${name}`)}</span>
@@ -45,12 +45,12 @@
       {#each columns as index (index)}<span class="mono tight muted nowrap text-center" role="columnheader">{index}</span>{/each}
     </div>
     {#each members as member (member.raft.id)}
-      {@const raft = member.raft}
-      {@const peer = peerOf(member)}
-      <div class="row" class:down={!member.up} role="row" data-testid="log-{raft.member}">
-        <span class="weight-650" class:text-red={!member.up} role="rowheader">{memberHost(raft.member)}</span>
+      {const raft = $derived(member.raft)}
+      {const peer = $derived(peerOf(member))}
+      <div class={['row', { down: !member.up }]} role="row" data-testid="log-{raft.member}">
+        <span class={['weight-650', { 'text-red': !member.up }]} role="rowheader">{memberHost(raft.member)}</span>
         <span class="mono" role="cell">{raft.term}</span>
-        <span role="cell" class:text-brass={raft.leader !== null && raft.leader === leader?.raft.member}>{raft.leader ? memberHost(raft.leader) : t('raft.noLeader')}</span>
+        <span role="cell" class={{ 'text-brass': raft.leader !== null && raft.leader === leader?.raft.member }}>{raft.leader ? memberHost(raft.leader) : t('raft.noLeader')}</span>
         <span role="cell">{raft.vote ? memberHost(raft.vote) : t('raft.noVote')}</span>
         <span class="mono" role="cell">{raft.commit}</span>
         <span class="mono" role="cell">{raft.applied}</span>
@@ -62,11 +62,7 @@
         {#each rowOf(raft, columns, measure?.raft ?? null) as cell (cell.index)}
           <!-- svelte-ignore a11y_interactive_supports_focus -->
           <span
-            class="cell log-cell {cell.state} centered mono weight-600"
-            class:conflict={cell.conflict}
-            class:edge={cell.index === raft.commit}
-            class:unapplied={cell.state === 'committed' && !cell.applied}
-            class:match={peer?.match === cell.index}
+            class={['cell log-cell', cell.state, 'centered mono weight-600', { conflict: cell.conflict, edge: cell.index === raft.commit, unapplied: cell.state === 'committed' && !cell.applied, match: peer?.match === cell.index }]}
             role="cell"
             style:--shade={termShade(cell.term)}
             style:--ink-on={termInk(cell.term)}

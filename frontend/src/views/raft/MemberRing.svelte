@@ -108,11 +108,11 @@
   }
 </script>
 
-<div class="min-w-0 min-h-0 relative" class:large bind:clientWidth={pixels.w} bind:clientHeight={pixels.h}>
+<div class={['min-w-0 min-h-0 relative', { large }]} bind:clientWidth={pixels.w} bind:clientHeight={pixels.h}>
   <svg class="overlay" viewBox="0 0 {w} {h}" aria-hidden="true">
     {#each pairs as { a, b, from, to } (`${a.raft.id} ${b.raft.id}`)}
-      {@const cut = cutOf(a, b)}
-      <line class:dead={!a.up || !b.up} class:cut x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
+      {const cut = $derived(cutOf(a, b))}
+      <line class={{ dead: !a.up || !b.up, cut }} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
       {#if cut}
         <g class="fault-cross" transform="translate({(from.x + to.x) / 2} {(from.y + to.y) / 2})"><circle r="15" /><path d="M-7 -7L7 7M7 -7L-7 7" /></g>
       {/if}
@@ -123,24 +123,17 @@
   </svg>
   <TraceArrows {traces} {path} {w} {h} />
   {#each members as member, i (member.raft.id)}
-    {@const raft = member.raft}
-    {@const place = ring.places[i]!}
-    {@const timer = member.up ? store.table('timer').get(`timer/${raft.member}`) : undefined}
-    {@const left = timer ? timerLeft(timer, store.ns) : null}
-    {@const cast = castOf(member, store.ns)}
-    {@const outside = raft.standing === 'outside'}
+    {const raft = $derived(member.raft)}
+    {const place = $derived(ring.places[i]!)}
+    {const timer = $derived(member.up ? store.table('timer').get(`timer/${raft.member}`) : undefined)}
+    {const left = $derived(timer ? timerLeft(timer, store.ns) : null)}
+    {const cast = $derived(castOf(member, store.ns))}
+    {const outside = $derived(raft.standing === 'outside')}
     <svelte:element
       this={presentation.hasControls ? 'button' : 'div'}
       role={presentation.hasControls ? undefined : 'group'}
-      class="member grid text-center leading-tight absolute justify-center circle on-card border hoverable"
-      class:winning={member.up && raft.role === 'leader'}
-      class:candidate={member.up && raft.role.endsWith('candidate')}
-      class:broken={!member.up && !outside}
-      class:outside
-      class:learner={member.up && raft.standing === 'learner'}
+      class={['member grid text-center leading-tight absolute justify-center circle on-card border hoverable', { winning: member.up && raft.role === 'leader', candidate: member.up && raft.role.endsWith('candidate'), broken: !member.up && !outside, outside, learner: member.up && raft.standing === 'learner', voteless: raft.standing !== 'voter', chosen: route.choice?.kind === 'component' && route.choice.id === member.component.id }]}
       style:font-size={large ? rem(16 * Math.max(1, ring.radius / GROWS_FROM)) : undefined}
-      class:voteless={raft.standing !== 'voter'}
-      class:chosen={route.choice?.kind === 'component' && route.choice.id === member.component.id}
       style:left={rem(place.x - ring.radius)}
       style:top={rem(place.y - ring.radius)}
       style:width={rem(2 * ring.radius)}
@@ -172,14 +165,14 @@
     </svg>
     <p class="below nowrap absolute no-pointer" hidden={large} style:left={rem(place.x)} style:top={rem(place.y + halo + 8)}>
       {#if cast}
-        <span class="cast inline-aligned weight-650 gap-4 on-ground rounded-small pad-0-8 text-{cast.granted ? 'ok' : 'red'}" class:pre={cast.pre} data-testid="cast-{raft.member}"><Icon name={cast.granted ? 'tick' : 'cross'} size={0.9} />{memberHost(cast.candidate)}</span>
+        <span class={[`cast inline-aligned weight-650 gap-4 on-ground rounded-small pad-0-8 text-${cast.granted ? 'ok' : 'red'}`, { pre: cast.pre }]} data-testid="cast-{raft.member}"><Icon name={cast.granted ? 'tick' : 'cross'} size={0.9} />{memberHost(cast.candidate)}</span>
       {:else if left && timer?.beat_ns === null}
         <span class="mono weight-600 on-ground rounded-small" style:color="var(--{left.share < 0.35 ? 'amber' : 'violet'})">{durationText(left.ns)}</span>
       {/if}
     </p>
   {/each}
   <!-- svelte-ignore a11y_click_events_have_key_events -->
-  <svg class="flights overlay" class:still viewBox="0 0 {w} {h}" role="presentation" onclick={choose} data-testid="raft-flights">
+  <svg class={['flights overlay', { still }]} viewBox="0 0 {w} {h}" role="presentation" onclick={choose} data-testid="raft-flights">
     <g bind:this={moving}></g>
   </svg>
 </div>

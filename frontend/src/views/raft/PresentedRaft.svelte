@@ -25,11 +25,11 @@
   const last = $derived(now ?? requestIn(store.stepTables.at(-1)));
 </script>
 
-<section class="raft grid h-full gap-16 pad-16" class:only aria-label={t('view.raft')} data-testid="raft-view" data-presented>
+<section class={['raft grid h-full gap-16 pad-16', { only }]} aria-label={t('view.raft')} data-testid="raft-view" data-presented>
   <MemberRing {members} large sinceNs={start.ns} />
   <div class="side grid gap-12">
     {#if quorum}
-      {@const hue = quorum.together < quorum.needed ? 'red-ink' : quorum.state === 'held' ? 'ok' : 'amber'}
+      {const hue = $derived(quorum.together < quorum.needed ? 'red-ink' : quorum.state === 'held' ? 'ok' : 'amber')}
       <div class="grid gap-6 rounded-card tinted pad-8-16" style:--hue="var(--{hue})" data-testid="quorum" data-state={quorum.state}>
         <p class="aligned between gap-12 nowrap">
           <b class="count hue">{t('raft.shown.count', { have: quorum.together, all: quorum.voters.length })}</b>
@@ -37,7 +37,7 @@
         </p>
         <div class="seats flex gap-6">
           {#each quorum.voters as voter, index (voter.member)}
-            <i class="seat centered grow rounded-small" class:taken={index < quorum.together} class:majority={index === quorum.needed - 1}>
+            <i class={['seat centered grow rounded-small', { taken: index < quorum.together, majority: index === quorum.needed - 1 }]}>
               <Icon name={index < quorum.together ? 'tick' : 'cross'} size={1.3} />
             </i>
           {/each}
@@ -48,20 +48,20 @@
     <div class="logs grid items-center gap-4 text-18" style:--columns={columns.length} role="img" aria-label={t('raft.log')}>
       <span class="all muted">{t('raft.shown.logs')}</span>
       {#each belonging as { raft, up } (raft.id)}
-        {@const behind = (measure?.last_index ?? 0) - raft.last_index}
-        <span class="name nowrap weight-600" class:text-red={!up}>{memberHost(raft.member)}</span>
+        {const behind = $derived((measure?.last_index ?? 0) - raft.last_index)}
+        <span class={['name nowrap weight-600', { 'text-red': !up }]}>{memberHost(raft.member)}</span>
         {#if behind >= columns.length}
           <span class="behind log-cell missing text-center nowrap"><b class="text-amber weight-600">{t('raft.shown.behind', { count: behind })}</b></span>
         {:else}
           {#each rowOf(raft, columns, measure) as cell (cell.index)}
-            <i class="log-cell {cell.state}" class:conflict={cell.conflict} style:--shade={termShade(cell.term)} data-state={cell.state}></i>
+            <i class={['log-cell', cell.state, { conflict: cell.conflict }]} style:--shade={termShade(cell.term)} data-state={cell.state}></i>
           {/each}
         {/if}
       {/each}
     </div>
     {#if last}
-      {@const failed = last.answer?.failed ?? last.request.failed}
-      <div class="grid rounded-card tinted pad-8-16" class:unseen={!now} style:--hue="var(--{failed ? 'red-ink' : last.answer ? 'ok' : 'amber'})" data-testid={now && 'raft-request'}>
+      {const failed = $derived(last.answer?.failed ?? last.request.failed)}
+      <div class={['grid rounded-card tinted pad-8-16', { unseen: !now }]} style:--hue="var(--{failed ? 'red-ink' : last.answer ? 'ok' : 'amber'})" data-testid={now && 'raft-request'}>
         <span class="aligned gap-6 text-18"><Icon name="person" size={1.3} />{localize(last.request.label)}</span>
         <b class="hue aligned gap-6 text-24 leading-tight"><Icon name={failed ? 'cross' : last.answer ? 'tick' : 'dots'} size={1.5} />{last.answer ? localize(last.answer.label) : t(failed ? 'raft.trace.lost' : 'raft.shown.waits')}</b>
       </div>

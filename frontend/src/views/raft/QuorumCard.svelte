@@ -9,7 +9,7 @@
   const held = $derived(quorum.state === 'held');
 </script>
 
-<section class="card" class:bad={!held} aria-label={t('raft.quorum')} data-testid="quorum" data-state={quorum.state}>
+<section class={['card', { bad: !held }]} aria-label={t('raft.quorum')} data-testid="quorum" data-state={quorum.state}>
   <div class="top aligned gap-16">
     <QuorumDial {quorum} />
     <div data-testid="quorum-verdict">

@@ -18,8 +18,7 @@
   {#each { length: all } as _, i (i)}
     <circle
       r={R}
-      class:up={i < together}
-      class:lost={together < quorum.needed}
+      class={{ up: i < together, lost: together < quorum.needed }}
       stroke-dasharray="{piece} {C - piece}"
       stroke-dashoffset={-(i * (piece + gap) + gap / 2)}
       transform="rotate(-90)"

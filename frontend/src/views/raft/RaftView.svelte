@@ -37,7 +37,7 @@
 {:else if members.length > 0 && (presentation.on || player.focus)}
 <PresentedRaft {members} />
 {:else}
-<section class="raft scroll grid h-full gap-12" class:narrow aria-label={t('view.raft')} bind:clientWidth={width} data-testid="raft-view">
+<section class={['raft scroll grid h-full gap-12', { narrow }]} aria-label={t('view.raft')} bind:clientWidth={width} data-testid="raft-view">
   <h2 class="sr">{t('view.raft')}</h2>
   {#if members.length === 0}
     <p class="muted">{t('raft.none')}</p>

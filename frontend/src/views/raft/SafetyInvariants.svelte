@@ -18,8 +18,7 @@
     <h3>{t('raft.safety')}</h3>
     {#each safety.lamps as invariant (invariant.property)}
       <button
-        class="invariant inline-aligned nowrap border rounded-card on-card gap-8"
-        class:red={invariant.broken_ns !== null}
+        class={['invariant inline-aligned nowrap border rounded-card on-card gap-8', { red: invariant.broken_ns !== null }]}
         aria-expanded={opened === invariant.property}
         data-testid="invariant-{invariant.property}"
         data-broken={invariant.broken_ns !== null}
@@ -30,7 +29,7 @@
     {/each}
   </div>
   {#each shown as invariant (invariant.property)}
-    <div class="popup more keep-words gap-4" class:red={invariant.broken_ns !== null} data-testid="invariant-more">
+    <div class={['popup more keep-words gap-4', { red: invariant.broken_ns !== null }]} data-testid="invariant-more">
       <p><strong class="mono">{invariant.property}</strong> {t(`raft.says.${invariant.property}`)}</p>
       {#if invariant.broken_ns === null}
         <p class="muted">{t('raft.holds', { since: clockText(safety.since_ns), checks: number.format(invariant.checks), at: clockText(Math.min(safety.told_ns, store.ns)) })}</p>

@@ -75,14 +75,14 @@
       </thead>
       <tbody>
         {#each clusters as cluster (cluster.members)}
-          {@const current = stateAt(cluster, now_ns)}
-          <tr class:even={cluster.members % 2 === 0} data-testid="size-{cluster.members}" data-over={current.over} data-lost={current.lost}>
+          {const current = $derived(stateAt(cluster, now_ns))}
+          <tr class={{ even: cluster.members % 2 === 0 }} data-testid="size-{cluster.members}" data-over={current.over} data-lost={current.lost}>
             <th class="nowrap pad-8-16" scope="row"><b class="text-24">{cluster.members}</b><span class="muted">{t('raft.sizes.needed', { needed: cluster.needed })}</span></th>
             <td class="pad-8-16">
               <div class="story grid items-center gap-16">
                 <div class="members flex gap-4" role="img" aria-label={t('raft.sizes.standing', { up: cluster.members - current.lost, all: cluster.members, leader: t(current.led ? 'raft.sizes.led' : 'raft.sizes.unled') })}>
                   {#each current.roles as role, number (number)}
-                    {@const mark = MARKS[role]}
+                    {const mark = $derived(MARKS[role])}
                     <span class={role}>{#if mark}<Icon name={mark} fill={mark === 'star'} size={0.95} />{/if}</span>
                   {/each}
                 </div>
@@ -102,7 +102,7 @@
                 <b class="text-24">{cluster.borne}</b>
                 {#if cluster.members % 2 === 0}<span class="muted">{t('raft.sizes.same', { fewer: cluster.members - 1 })}</span>{/if}
               {:else}
-                <span class:text-red={!current.quorum}>{verdict(cluster)}</span>
+                <span class={{ 'text-red': !current.quorum }}>{verdict(cluster)}</span>
               {/if}
             </td>
           </tr>

@@ -28,7 +28,7 @@
   }
 </script>
 
-<section class="card grid keep-words gap-8" class:bad={timing.problems.length > 0} aria-label={t('raft.timing')} data-need="faults" data-testid="raft-timing">
+<section class={['card grid keep-words gap-8', { bad: timing.problems.length > 0 }]} aria-label={t('raft.timing')} data-need="faults" data-testid="raft-timing">
   <h3>{t('raft.timing')}</h3>
   <Slider
     label={t('raft.heartbeat')}

@@ -34,7 +34,7 @@
 <svg class="overlay no-pointer" viewBox="0 0 {w} {h}" aria-hidden="true">
   {#each arrows as { source, target, look, lost, from, reach, degrees, hue } (`${source} ${target}`)}
     <g transform="translate({from.x} {from.y}) rotate({degrees})" style:color={hue} data-testid="raft-trace" data-look={lost ? 'lost' : look}>
-      <path d="M0 0H{reach - 14}" class:lost />
+      <path d="M0 0H{reach - 14}" class={{ lost }} />
       {#if lost}<path d="M{reach - 9} -9l18 18m0 -18l-18 18" />{:else}<path class="head" d="M{reach} 0l-20 -11v22z" />{/if}
     </g>
   {/each}

@@ -14,7 +14,7 @@
   <summary>{t('raft.whoCanWin')}</summary>
   <dl class="grid gap-2 above-6">
     {#each groups as group (group.names)}
-      <dt class="weight-650" class:text-red={group.down}>{group.members.map(memberHost).join(', ')}</dt>
+      <dt class={['weight-650', { 'text-red': group.down }]}>{group.members.map(memberHost).join(', ')}</dt>
       <dd class="muted">{group.why}</dd>
     {/each}
   </dl>

@@ -16,7 +16,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="both scroll grid items-start gap-24 two-columns" role="region" tabindex="0" aria-label={t('legacy.title')}>
     {#each KINDS as kind (kind)}
-      {@const rows = found.filter((one) => one.kind === kind)}
+      {const rows = $derived(found.filter((one) => one.kind === kind))}
       <table class="table">
         <caption class="text-start weight-650 text-18">{t(`legacy.${kind}`)}</caption>
         <thead><tr><th scope="col">{t('legacy.old')}</th><th scope="col">{t('legacy.now')}</th></tr></thead>

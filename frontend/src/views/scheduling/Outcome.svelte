@@ -30,7 +30,7 @@
 <div class="grid gap-8">
   {#if decision.preemption}
     <Evictions room={decision.preemption} />
-    {#if room}<p class:text-red={room.state === 'failed'} class="muted" data-testid="making-room"><b class="text-ink weight-650">{t(`sched.room.${room.state}`, { plugin: room.plugin })}</b> {room.reason} <button class="link mono" onclick={() => store.scrubTo(room.began_ns)}>{clockText(room.began_ns)}</button>{#if room.ended_ns !== null}{' '}+{durationText(room.ended_ns - room.began_ns)}{/if}</p>{/if}
+    {#if room}<p class={['muted', { 'text-red': room.state === 'failed' }]} data-testid="making-room"><b class="text-ink weight-650">{t(`sched.room.${room.state}`, { plugin: room.plugin })}</b> {room.reason} <button class="link mono" onclick={() => store.scrubTo(room.began_ns)}>{clockText(room.began_ns)}</button>{#if room.ended_ns !== null}{' '}+{durationText(room.ended_ns - room.began_ns)}{/if}</p>{/if}
   {/if}
   {#if decision.way_in}
     <p class="notice brass way flex gap-8" data-testid="way-in"><Icon name="bolt" size={1.2} /><span>{wayInText(decision.way_in)}</span></p>
@@ -44,7 +44,7 @@
       <b class="text-ink weight-650">{t('sched.binding')}</b>
       <ol class="flex wrapping gap-4-8">
         {#each stops as stop, i (i)}
-          <li class="aligned gap-8" class:bad={stop.bad} class:waits={stop.ns === null}>
+          <li class={['aligned gap-8', { bad: stop.bad, waits: stop.ns === null }]}>
             {#if i > 0}<span class="gap muted nowrap">{stop.ns !== null ? `+${durationText(stop.ns - began)}` : '…'}</span>{/if}
             <span class="dot circle" aria-hidden="true"></span>
             <span>

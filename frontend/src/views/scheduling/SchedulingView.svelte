@@ -117,7 +117,7 @@
         <CycleRail {player} {pluginsAt} />
         <!-- First why the Pod waits and what would help, then the reasons for each node. -->
         {#if decided && !shown.selected}{@render outcome(shown, player.seen.step)}
-        {:else}<p class="notice brass" aria-live="polite" class:red={player.seen.step === 'PostFilter'}>{stepText(shown, player.seen.step, pluginsAt(player.seen.step))}</p>{/if}
+        {:else}<p class={['notice brass', { red: player.seen.step === 'PostFilter' }]} aria-live="polite">{stepText(shown, player.seen.step, pluginsAt(player.seen.step))}</p>{/if}
         {#if shown.nodes.length > 0}<DecisionMatrix decision={shown} seen={player.seen} />{/if}
         {#if shown.all_nodes > shown.nodes.length && shown.nodes.length > 0}<p class="muted">{t('sched.listed', { all: shown.all_nodes, listed: shown.nodes.length })}</p>{/if}
         {#if decided && shown.selected}{@render outcome(shown, player.seen.step)}{/if}

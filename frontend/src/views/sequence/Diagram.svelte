@@ -179,7 +179,7 @@
   <div class="content relative" style:width={rem(width)} style:height={rem(HEAD_HEIGHT + body + TAIL)}>
     <div class="heads on-ground" style:height={rem(HEAD_HEIGHT)}>
       {#each lifelines as line (line.id)}
-        {@const head = headOf(line.id)}
+        {const head = $derived(headOf(line.id))}
         <div class="head grid one-column text-center tight leading-tight absolute justify-center boxed" style:left={rem(line.x)} style:max-width={rem(diagram.column - 4)} data-lifeline={line.id} title={line.id}>
           <b class="keep-words weight-600">{head.name}</b>
           {#if head.host}<span class="mono clip max-w-full muted">{head.host}</span>{/if}
@@ -195,19 +195,19 @@
     >
       {#each lifelines as line (line.id)}<path class="life" d="M{line.x} {top}V{Math.min(bottom, body) + (seen.to === count ? 8 : 0)}" />{/each}
       {#each bars as bar (`${bar.from} ${bar.lifeline}`)}
-        {@const from = diagram.rows[bar.from]!.y + ARROW}
-        {@const to = bar.to !== null && bar.to < count ? diagram.rows[bar.to]!.y + ARROW : body + 8}
-        {@const asked = diagram.rows[bar.from]!}
-        {#if asked.kind !== 'step' || store.ns >= asked.step.arrives_ns}<rect class="bar" class:open={bar.to === null || bar.to >= count} x={bar.x - BAR / 2} y={from} width={BAR} height={Math.max(2, to - from)} rx="2" />{/if}
+        {const from = $derived(diagram.rows[bar.from]!.y + ARROW)}
+        {const to = $derived(bar.to !== null && bar.to < count ? diagram.rows[bar.to]!.y + ARROW : body + 8)}
+        {const asked = $derived(diagram.rows[bar.from]!)}
+        {#if asked.kind !== 'step' || store.ns >= asked.step.arrives_ns}<rect class={['bar', { open: bar.to === null || bar.to >= count }]} x={bar.x - BAR / 2} y={from} width={BAR} height={Math.max(2, to - from)} rx="2" />{/if}
       {/each}
       {#each rows as row, i (row.key)}
-        {@const index = seen.from + i}
-        {@const dim = lit !== null && !lit.has(index)}
+        {const index = $derived(seen.from + i)}
+        {const dim = $derived(lit !== null && !lit.has(index))}
         {#if row.kind === 'gap'}
           <path class="gap" d="M12 {row.y + GAP_HEIGHT / 2}H{width - 12}" />
         {:else if row.kind === 'fold'}
-          {@const box = foldBox(row)}
-          <g class="fold" class:dim class:chosen={index === chosenRow} style:color="var({PROTOCOLS[row.members[0]!.protocol!].colour})">
+          {const box = $derived(foldBox(row))}
+          <g class={['fold', { dim, chosen: index === chosenRow }]} style:color="var({PROTOCOLS[row.members[0]!.protocol!].colour})">
             <rect x={box.x} y={row.y + 5} width={box.w} height={STEP_HEIGHT - 10} rx="10" />
             <path d={row.open ? 'M-5 -2.500L0 3L5 -2.500' : 'M-2.500 -5L3 0L-2.500 5'} transform="translate({box.x + 18} {row.y + STEP_HEIGHT / 2})" />
             <text class="weight-600" x={box.x + box.w / 2 + 8} y={row.y + STEP_HEIGHT / 2 + 5.5}>{foldText(row, store.ns)}</text>
@@ -240,8 +240,7 @@
         {#if row.kind !== 'gap'}
           <!-- svelte-ignore a11y_click_events_have_key_events -->
           <div
-            class="row absolute"
-            class:active={seen.from + i === active}
+            class={['row absolute', { active: seen.from + i === active }]}
             role="option"
             tabindex="-1"
             id="row-{row.key}"

@@ -49,9 +49,7 @@
 </script>
 
 <div
-  class="scroll h-full"
-  class:narrow={isNarrow}
-  class:staggered={isStaggered}
+  class={['scroll h-full', { narrow: isNarrow, staggered: isStaggered }]}
   style:font-size="{em}px"
   style:--titles="{TITLES}em"
   bind:this={scroller}
@@ -64,7 +62,7 @@
     <div class="heads columns grid on-ground" aria-hidden="true">
       <div class="lanes grid" style:grid-template-columns="repeat({lanes.length}, minmax(0, 1fr))">
         {#each lanes as lane, at (lane.id)}
-          <div class="lane column items-center" class:lower={isStaggered && at % 2 === 1}>
+          <div class={['lane column items-center', { lower: isStaggered && at % 2 === 1 }]}>
             <b class="head centered boxed text-center keep-words" data-testid="outline-lane">
               <span>
                 {roleName(lane.role)}

@@ -21,9 +21,7 @@
 </script>
 
 <button
-  class="row block relative w-full touch text-start"
-  class:failed={row.failed}
-  class:note={!row.protocol}
+  class={['row block relative w-full touch text-start', { failed: row.failed, note: !row.protocol }]}
   style:--hue={row.failed ? 'var(--red)' : colourOf(row.protocol)}
   aria-pressed={route.choice?.kind === 'event' && route.choice.id === row.event}
   aria-label="{ends}: {text} {hosts}"
@@ -39,13 +37,12 @@
   </span>
   {#if row.protocol}
     <span
-      class="arrow relative aligned hue"
-      class:back={row.to < row.from}
+      class={['arrow relative aligned hue', { back: row.to < row.from }]}
       style:left={percent(Math.min(row.from, row.to))}
       style:width={percent(Math.abs(row.to - row.from) - 0.5)}
     >
       <span class="flex rigid start"><Glyph protocol={row.protocol} size={0.7} /></span>
-      <span class="line grow" class:dashed={row.isAnswer}></span>
+      <span class={['line grow', { dashed: row.isAnswer }]}></span>
       <svg class="rigid" viewBox="0 0 10 10" aria-hidden="true">
         {#if row.failed && !row.isAnswer}<path class="cross" d="M-1 -1L11 11M11 -1L-1 11" />
         {:else}<path d={row.to < row.from ? 'M12 0L0 5L12 10Z' : 'M-2 0L10 5L-2 10Z'} />{/if}

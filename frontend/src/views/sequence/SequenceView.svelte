@@ -181,9 +181,9 @@
   {#if shown === null}
     <p class="empty muted text-center leading-wide">{t('sequence.nothing')}</p>
   {:else}
-    <div class="toolbar" class:below={presentation.on} hidden={presentation.on && !presentation.hasControls} data-stays={presentation.on || undefined}>
+    <div class={['toolbar', { below: presentation.on }]} hidden={presentation.on && !presentation.hasControls} data-stays={presentation.on || undefined}>
       <label class="flow aligned min-w-0 gap-8 shrink">
-        <span class="muted" class:sr={settings.phone}>{t('sequence.flow')}</span>
+        <span class={['muted', { sr: settings.phone }]}>{t('sequence.flow')}</span>
         <select data-testid="sequence-flow" value={picked === null ? '' : String(picked)} onchange={(event) => pick(event.currentTarget.value)}>
           <option value="">{t('sequence.focus', { title: current ? localize(current.title) : focused ? flowTitle(focused) : '' })}</option>
           {#each flows as flow (flow.flow)}<option value={String(flow.flow)}>{clockText(flow.started_ns)}  {flowTitle(flow)}</option>{/each}
@@ -208,7 +208,7 @@
       <div class="toolbar ends push-end">
       {#if !isByRole}<button class="button" aria-pressed={follow} data-testid="sequence-follow" onclick={() => (follow = !follow)}><Icon name="skip" size={1.1} />{t('sequence.follow')}</button>{/if}
       <details class="export relative" bind:this={menu}>
-        <summary class="button" data-testid="sequence-export"><Icon name="save" size={1.1} /><span class:sr={settings.phone}>{t('sequence.export')}</span></summary>
+        <summary class="button" data-testid="sequence-export"><Icon name="save" size={1.1} /><span class={{ sr: settings.phone }}>{t('sequence.export')}</span></summary>
         <div class="popup">
           <button class="list-row nowrap" data-testid="export-svg-dark" onclick={() => saveSvg('dark')}>{t('sequence.export.dark')}</button>
           <button class="list-row nowrap" data-testid="export-svg-light" onclick={() => saveSvg('light')}>{t('sequence.export.light')}</button>
@@ -221,10 +221,9 @@
     {#if numbers.size > 0}
       <ol class="sixteen flex wrapping gap-6" aria-label={t('sequence.sixteen')} data-testid="sequence-sixteen">
         {#each NUMBERS as number (number)}
-          {@const words = t(`sequence.step.${number}` as 'sequence.step.1')}
+          {const words = $derived(t(`sequence.step.${number}` as 'sequence.step.1'))}
           <li>
-            <button class="centered text-center muted weight-650 circle"
-              class:done={done[number - 1]}
+            <button class={['centered text-center muted weight-650 circle', { done: done[number - 1] }]}
               disabled={!done[number - 1]}
               title="{number}. {words}{done[number - 1] ? '' : ` (${t('sequence.notYet')})`}"
               aria-label="{number}. {words}{done[number - 1] ? '' : ` (${t('sequence.notYet')})`}"

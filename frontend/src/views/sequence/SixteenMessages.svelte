@@ -29,8 +29,8 @@
   </header>
   <ol bind:this={list} class="scroll column grow min-h-0">
     {#each ENDS as [from, to], i (i)}
-      {@const number = i + 1}
-      <li class="grid muted rounded" class:now={number === sixteenMessages.at} class:done={number < sixteenMessages.at} aria-current={number === sixteenMessages.at ? 'step' : undefined}>
+      {const number = $derived(i + 1)}
+      <li class={['grid muted rounded', { now: number === sixteenMessages.at, done: number < sixteenMessages.at }]} aria-current={number === sixteenMessages.at ? 'step' : undefined}>
         <button class="grid items-center w-full text-start gap-0-8" disabled={number > sixteenMessages.count} title={t('lesson.replay')} data-testid="lesson-{number}" onclick={() => sixteenMessages.replay(number)}>
           <b class="number centered text-16 circle">{number}</b>
           <span class="ends nowrap text-end text-16">{t(`lesson.end.${from}`)}{#if from !== to}<i>{'→'}</i>{t(`lesson.end.${to}`)}{/if}</span>

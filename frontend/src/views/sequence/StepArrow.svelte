@@ -24,9 +24,9 @@
   const x = $derived(label.anchor === 'start' ? label.x : label.x - width);
 </script>
 
-<g class:dim class:chosen style:color={colour} data-step={row.step.event}>
+<g class={{ dim, chosen }} style:color={colour} data-step={row.step.event}>
   {#if chosen}<path class="ring" d={arrow.line} />{/if}
-  <path class="line" class:dashed={arrow.dashed} class:held={current.state === 'held'} d={arrow.line} />
+  <path class={['line', { dashed: arrow.dashed, held: current.state === 'held' }]} d={arrow.line} />
   {#if arrow.head}<path d={arrow.head} fill="currentcolor" />{/if}
   {#if row.step.protocol}
     <path d={arrow.glyph.shape} fill="currentcolor" transform="translate({arrow.glyph.x} {arrow.glyph.y}) rotate({arrow.glyph.turn}) scale({GLYPH_SCALE})" />
@@ -36,7 +36,7 @@
     <circle class="badge" cx={x + 11} cy={row.y + 13} r="11.5" />
     <text class="number weight-650" x={x + 11} y={row.y + 18.5}>{label.number}</text>
   {/if}
-  <text class="words" class:weight-600={label.number > 0} x={x + (label.number > 0 ? 30 : 0)} y={row.y + 19}>{label.text}{#if after}<tspan class="after weight-400" class:bad={current.outcome?.state === 'dropped' || current.state === 'held'} dx="8">{after}</tspan>{/if}</text>
+  <text class={['words', { 'weight-600': label.number > 0 }]} x={x + (label.number > 0 ? 30 : 0)} y={row.y + 19}>{label.text}{#if after}<tspan class={['after weight-400', { bad: current.outcome?.state === 'dropped' || current.state === 'held' }]} dx="8">{after}</tspan>{/if}</text>
 </g>
 
 <style>

@@ -101,7 +101,7 @@
     </span>
     {@render tools()}
   </div>
-  <div class="place relative min-w-0 min-h-0 overflow-hidden" class:editing={editing ?? paging} id="terminal-place" role="tabpanel" aria-label={t('view.terminal')} bind:this={place}>
+  <div class={['place relative min-w-0 min-h-0 overflow-hidden', { editing: editing ?? paging }]} id="terminal-place" role="tabpanel" aria-label={t('view.terminal')} bind:this={place}>
     {#if editing}
       {#await import('./files/FileEditor.svelte') then { default: FileEditor }}
         {#key editing}<FileEditor {editing} />{/key}

@@ -25,7 +25,7 @@
   }
 </script>
 
-<section class="view grid h-full one-column" class:list data-testid="terminal-view">
+<section class={['view grid h-full one-column', { list }]} data-testid="terminal-view">
   <h2 class="sr">{t('view.terminal')}</h2>
   <TerminalPane>
     {#snippet tools()}

@@ -57,8 +57,7 @@
 
 {#each open as edge (edge.name)}
   <button
-    class="button primary"
-    class:on-edge={isOnEdges}
+    class={['button primary', { 'on-edge': isOnEdges }]}
     style:--x={edge.x}
     style:--y={edge.y}
     aria-label={t('workspace.beyond')}

@@ -45,14 +45,15 @@
 </script>
 
 <section
-  class="task-picture flex grow min-h-0"
-  class:upright={settings.upright}
-  class:hides-waits={hidesWaits}
+  class={['task-picture flex grow min-h-0', { upright: settings.upright, 'hides-waits': hidesWaits }]}
   aria-label={t('workspace.picture')}
   data-testid="task-picture"
   data-shows={shown}
 >
-  <div class="grow min-w-0 min-h-0 relative" class:compact={shown === 'applications' && !isSideBySide} bind:this={room}>
+  <div
+    class={['grow min-w-0 min-h-0 relative', { compact: shown === 'applications' && !isSideBySide }]}
+    bind:this={room}
+  >
     {#if shown === 'applications'}<ApplicationsView
         task={{ changedNs, decorate, choosesNamespace: !isChapter, hasRelated: !!details?.related.length }}
       />

@@ -50,7 +50,7 @@
         </button>
       </div>
     {/if}
-    <div class="column grow min-h-0" class:away={area !== 'task'}>{@render text()}</div>
+    <div class={['column grow min-h-0', { away: area !== 'task' }]}>{@render text()}</div>
     <!-- A terminal that is not shown would open the phone's keyboard. -->
     {#if area !== 'task'}<div class="column grow min-h-0">
         {@render (area === 'picture' ? picture : terminal)?.()}

@@ -71,21 +71,21 @@
 <div class="stacked">
     <Section title={t('inside.chain')} hue="blue" note={t('inside.chainNote')}>
       {#each levels as { name, seats, limit, waiting, rejected } (name)}
-        <p><b class="mono">{name}</b> <span class:text-red={rejected > 0}>{t('inside.level', { seats, limit, waiting, rejected })}</span></p>
+        <p><b class="mono">{name}</b> <span class={{ 'text-red': rejected > 0 }}>{t('inside.level', { seats, limit, waiting, rejected })}</span></p>
       {/each}
       <div class="table" role="table" aria-label={t('inside.chain')}>
         <div class="row gates grid items-center relative muted line-bottom" role="row">
           <span role="columnheader">{t('inside.request')}</span>
           {#each STAGES as stage, column (stage)}
-            <span class="gate grid keep-words text-center text-ink weight-600 gap-4 leading-tight justify-center" class:pointed={stage === pointed} style:grid-column={column + 2} role="columnheader"><b class="mono disc text-blue" style:--hue="var(--blue)">{column + 1}</b>{t(`inside.stage.${stageKey(stage)}`)}</span>
+            <span class={['gate grid keep-words text-center text-ink weight-600 gap-4 leading-tight justify-center', { pointed: stage === pointed }]} style:grid-column={column + 2} role="columnheader"><b class="mono disc text-blue" style:--hue="var(--blue)">{column + 1}</b>{t(`inside.stage.${stageKey(stage)}`)}</span>
           {/each}
           <span class="gate grid keep-words text-center muted weight-600 gap-4 leading-tight justify-center" style:grid-column={STAGES.length + 2} role="columnheader">{t('inside.answer')}</span>
         </div>
         {#each lanes as { id: key, part } (key)}
-          {@const place = placeOf(part)}
+          {const place = $derived(placeOf(part))}
           <div class="row lane grid items-center relative" role="row" animate:glide={{ duration: reducedMotion() ? 0 : MOVE_MS }} in:fade={{ duration: reducedMotion() ? 0 : 120 }}>
             <span role="cell">
-              <button class="request grid w-full rounded pad-4-8" class:picked={shown?.id === key} onclick={() => chooseEvent(part.event)} title={t('inside.openRequest')}>
+              <button class={['request grid w-full rounded pad-4-8', { picked: shown?.id === key }]} onclick={() => chooseEvent(part.event)} title={t('inside.openRequest')}>
                 <span class="weight-650 text-blue">{part.verb}</span> <span class="clip">{what(part)}</span>
                 <span class="muted clip full-row">{users([part.user])}</span>
               </button>
@@ -97,10 +97,10 @@
               </span>
             {/each}
             <span class="code centered relative nowrap text-ok leading-tight" role="cell">
-              {#if part.code !== null}<b class="mono" class:text-red={part.code >= 400}>{part.code}</b>{#if part.ended_ns !== null}<span class="muted">{durationText(part.ended_ns - part.started_ns)}</span>{/if}
+              {#if part.code !== null}<b class={['mono', { 'text-red': part.code >= 400 }]}>{part.code}</b>{#if part.ended_ns !== null}<span class="muted">{durationText(part.ended_ns - part.started_ns)}</span>{/if}
               {:else}<span class="muted">{durationText(store.ns - part.started_ns)}</span>{/if}
             </span>
-            <span class="track absolute no-pointer" aria-hidden="true"><i class="token absolute circle" class:back={part.code !== null} style:left={left(place)}></i></span>
+            <span class="track absolute no-pointer" aria-hidden="true"><i class={['token absolute circle', { back: part.code !== null }]} style:left={left(place)}></i></span>
           </div>
         {:else}
           <p class="muted">{t('inside.noRequests')}</p>
@@ -108,12 +108,12 @@
       </div>
     </Section>
   {#if handshakesFirst}{#key opened}<div bind:this={handshake}><Handshakes of={id} event={opened?.event ?? shown?.part.handshake} /></div>{/key}{/if}
-  <div class="parts grid items-start gap-16" class:single>
+  <div class={['parts grid items-start gap-16', { single }]}>
     {#if shown}
       <Section title={t('inside.verdicts')} note="{shown.part.verb} {what(shown.part)}">
         <ol>
           {#each importantFirst(shown.part.stages, spotlight.step) as verdict (verdict.stage)}
-            <li class="verdict grid break-anywhere gap-8 pad-4-0" class:text-red={verdict.verdict === 'deny'} class:pointed={pointed && columnOf(verdict.stage) === pointed} data-testid="step-{stageKey(verdict.stage)}">
+            <li class={['verdict grid break-anywhere gap-8 pad-4-0', { 'text-red': verdict.verdict === 'deny', pointed: pointed && columnOf(verdict.stage) === pointed }]} data-testid="step-{stageKey(verdict.stage)}">
               <Icon name={MARKS[verdict.verdict]} size={1.1} tone={verdict.verdict === 'deny' ? 'red-ink' : verdict.verdict === 'changed' ? 'amber' : 'ok'} />
               <b><span class="mono muted">{STAGES.indexOf(columnOf(verdict.stage) ?? 'storage') + 1}</span> {t(`inside.stage.${stageKey(verdict.stage)}`)}</b>
               <span>
@@ -124,11 +124,11 @@
             </li>
           {/each}
           {#if shown.part.code !== null}
-            <li class="verdict grid break-anywhere gap-8 pad-4-0" class:text-red={shown.part.code >= 400}>
+            <li class={['verdict grid break-anywhere gap-8 pad-4-0', { 'text-red': shown.part.code >= 400 }]}>
               <Icon name={shown.part.code < 400 ? 'tick' : 'cross'} size={1.1} tone={shown.part.code < 400 ? 'ok' : 'red-ink'} /><b>{t('inside.answer')}</b>
               <span class="mono">{shown.part.code} {shown.part.reason}</span>
             </li>
-            {@const level = shown.part.audit_level}
+            {const level = $derived(shown.part.audit_level)}
             {#if level}
               <li class="verdict grid break-anywhere gap-8 pad-4-0" data-testid="audit-level">
                 <Icon name={level === 'None' ? 'minus' : 'tick'} size={1.1} tone={level === 'None' ? 'muted' : 'ok'} /><b>{t('inside.audit')}</b>

@@ -21,8 +21,8 @@
   {#if settings}<p class="muted">{t('inside.backendsHint', { every: secondsText(settings.check_every_ns), fall: settings.check_fall, rise: settings.check_rise })}</p>{/if}
   <ul class="grid gap-16">
     {#each backends as backend (backend.backend)}
-      {@const requests = servers.get(backend.backend)?.requests ?? 0}
-      <li class="grid items-center" class:down={!backend.up} style:--hue="var(--{backend.up ? 'ok' : 'red-ink'})" data-testid="backend-{backend.backend}">
+      {const requests = $derived(servers.get(backend.backend)?.requests ?? 0)}
+      <li class={['grid items-center', { down: !backend.up }]} style:--hue="var(--{backend.up ? 'ok' : 'red-ink'})" data-testid="backend-{backend.backend}">
         <span class="wire centered h-full relative hue" aria-hidden="true"><Icon name={backend.up ? 'tick' : 'cross'} size={1.2} /></span>
         <button class="card grid items-center edged hoverable" onclick={() => open({ kind: 'component', id: backend.backend })}>
           <Icon name="kube-apiserver" size={1.8} />

@@ -34,10 +34,10 @@
       <thead><tr><th>{t('inside.cloud.machine')}</th><th>{t('inspect.state')}</th><th>{t('inside.zone')}</th><th>{t('inside.cloud.type')}</th><th>{t('inside.cloud.internal')}</th><th>{t('inside.cloud.external')}</th></tr></thead>
       <tbody>
         {#each machines as machine (machine.name)}
-          {@const up = store.table('host').get(`host/${machine.name}`)?.up}
+          {const up = $derived(store.table('host').get(`host/${machine.name}`)?.up)}
           <tr>
             <td class="mono">{machine.name}</td>
-            <td class:text-ok={up} class:text-red={!up}>{t(up ? 'state.up' : 'state.down')}</td>
+            <td class={{ 'text-ok': up, 'text-red': !up }}>{t(up ? 'state.up' : 'state.down')}</td>
             <td class="mono">{machine.zone}</td>
             <td class="mono">{machine.machine_type}</td>
             <td class="mono">{machine.ip}</td>

@@ -18,7 +18,7 @@
   const hue = $derived(record.name === 'etcd' ? 'violet' : ['kubelet', ...RUNTIMES].includes(record.name) ? 'orange' : record.name === 'kube-proxy' ? 'pink' : 'blue');
 </script>
 
-<button class="card column gap-8 barred on-chip hoverable" class:winning={leads} class:broken={state !== 'running'} style:--hue="var(--{hue})" data-testid="card-{record.id}" onclick={() => open({ kind: 'component', id: record.id })}>
+<button class={['card column gap-8 barred on-chip hoverable', { winning: leads, broken: state !== 'running' }]} style:--hue="var(--{hue})" data-testid="card-{record.id}" onclick={() => open({ kind: 'component', id: record.id })}>
   <span class="aligned wrapping gap-4-8">
     <span class="hue"><Icon name={iconOf(record.name)} size={1.6} /></span>
     <b class="text-18">{componentName(record)}</b>

@@ -41,7 +41,7 @@
     <dt>{t('inside.inRuntime')}</dt>
     <dd>{#if runtime}{t(`inside.container.${runtime.state as 'running'}`)} <span class="muted">{ago(runtime.since_ns)}</span>{#if runtime.state === 'exited'}{' · '}<span class="mono">{runtime.reason}{runtime.reason === 'host down' ? '' : ` ${runtime.exit_code}`}</span>{/if}{:else}<span class="muted">{t('inside.notThere')}</span>{/if}</dd>
     <dt>{t('inspect.restarts')}</dt>
-    <dd class="mono" class:text-amber={container.restarts > 0}>{container.restarts}</dd>
+    <dd class={['mono', { 'text-amber': container.restarts > 0 }]}>{container.restarts}</dd>
     {#if asks}<dt>{t('inside.asks')}</dt><dd class="mono">{asks}</dd>{/if}
     {#if limits}<dt>{t('inside.limits')}</dt><dd class="mono">{limits}</dd>{/if}
     {#if uses && container.state === 'running'}<dt>{t('inside.uses')}</dt><dd class="mono" data-testid="uses" data-part="usage">{uses}</dd>{/if}
@@ -51,13 +51,13 @@
   {#if specs.length > 0}
     <ul class="probes" aria-label={t('inside.probes')}>
       {#each specs as spec (spec.probe)}
-        {@const result = resultOf(spec.probe)}
+        {const result = $derived(resultOf(spec.probe))}
         <li class="grid items-center muted gap-0-8 pad-4-0" style:--hue="var(--{!result ? 'muted' : result.success ? 'ok' : 'red-ink'})">
           <Icon name={!result ? 'dots' : result.success ? 'tick' : 'cross'} size={1.05} tone="hue" />
           <b class="hue">{t(`inside.probe.${spec.probe as 'liveness'}`)}</b>
           <span class="mono break-anywhere text-ink">{spec.how}</span>
           <span class="muted">{t('inside.probeEvery', { time: secondsText(spec.period_s * 1e9), failures: spec.failures })}</span>
-          <span class="break-anywhere from-second" class:text-red={result && !result.success}>{#if result}{result.success ? t('inside.probeSince', { time: secondsText(store.second * 1e9 - result.t_ns) }) : result.output}{:else}{t('inside.probeNone')}{/if}</span>
+          <span class={['break-anywhere from-second', { 'text-red': result && !result.success }]}>{#if result}{result.success ? t('inside.probeSince', { time: secondsText(store.second * 1e9 - result.t_ns) }) : result.output}{:else}{t('inside.probeNone')}{/if}</span>
         </li>
       {/each}
     </ul>
@@ -65,7 +65,7 @@
   {#if mounts.length > 0}
     <div class="column gap-8" data-part="mounts">
       {#each mounts as mount (mount.path)}
-        {@const writable = runtime?.setup?.mounts[mount.path.replace(/(.)\/+$/, '$1')]}
+        {const writable = $derived(runtime?.setup?.mounts[mount.path.replace(/(.)\/+$/, '$1')])}
         <p class="aligned wrapping break-anywhere gap-0-8"><span class="mono">{mount.path}</span><span class="muted"><Icon name="chevron" size={0.9} turn={-90} /></span><b class="mono">{mount.volume}</b>{#if writable !== undefined}<span class="muted nowrap">{t(writable ? 'inside.writable' : 'inside.readOnly')}</span>{/if}</p>
       {/each}
     </div>

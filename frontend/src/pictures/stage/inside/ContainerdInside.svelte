@@ -19,7 +19,7 @@
   <Section title={t('inside.sandboxes')} hue="orange" note={sandboxes.length} part="sandboxes">
     <div class="cards grid gap-12">
       {#each sandboxes as sandbox (sandbox.sandbox)}
-        <div class="card sandbox grid content-start gap-8" class:stopped={sandbox.state !== 'ready'}>
+        <div class={['card sandbox grid content-start gap-8', { stopped: sandbox.state !== 'ready' }]}>
           <div class="head aligned between gap-12">
             <PodLink uid={sandbox.uid} pod={sandbox.pod} />
             <span class="mono">{sandbox.ip || '–'}</span>

@@ -50,7 +50,7 @@
   </svg>
   <ul class="flex wrapping gap-0-16">
     {#each lines as { mode, look } (mode)}
-      <li class="inline-aligned mono gap-6" class:weight-600={mode === proxy.mode} class:muted={mode !== proxy.mode}>
+      <li class={['inline-aligned mono gap-6', { 'weight-600': mode === proxy.mode, muted: mode !== proxy.mode }]}>
         <svg width="30" height="10" aria-hidden="true"><path d="M0 5H30" style:stroke={look.colour} stroke-width={look.width} stroke-dasharray={look.dash} /></svg>
         {mode}
       </li>

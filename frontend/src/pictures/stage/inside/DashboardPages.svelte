@@ -17,7 +17,7 @@
   {#each dashboard.pages as page, i (i)}
     <Finding tone={page.code === 200 ? 'ok' : 'red-ink'} title={page.path} note={page.code ? String(page.code) : ''} ns={page.t_ns}>
       <p class="muted">{t(page.user === 'token' ? 'inside.pageByToken' : 'inside.pageByAccount', { client: shortObject(page.client) })}</p>
-      <p class:text-red={page.code !== 200}>{page.heading}{#if page.columns.length > 0}{` (${page.count})`}{/if}</p>
+      <p class={{ 'text-red': page.code !== 200 }}>{page.heading}{#if page.columns.length > 0}{` (${page.count})`}{/if}</p>
       {#if page === newestTable}
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="scroll" tabindex="0" role="region" aria-label={page.heading}>

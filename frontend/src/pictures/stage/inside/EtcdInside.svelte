@@ -42,10 +42,10 @@
       <ol class="log grid gap-4" aria-label={t('inside.raftLog')}>
         {#each cells as cell (cell.index)}
           <li class="relative" style:--shade={termShade(cell.term)} style:--ink-on={termInk(cell.term)} title={cell.text}>
-            <span class="log-cell {cell.state} grid leading-tight tight overflow-hidden justify-center pad-4-0" class:commit={cell.index === raft.commit}><span class="mono">{cell.index}</span>{#if cell.term > 0}<span>{t('inside.termShort', { term: cell.term })}</span>{/if}</span>
+            <span class={['log-cell', cell.state, 'grid leading-tight tight overflow-hidden justify-center pad-4-0', { commit: cell.index === raft.commit }]}><span class="mono">{cell.index}</span>{#if cell.term > 0}<span>{t('inside.termShort', { term: cell.term })}</span>{/if}</span>
             <span class="sr">{t(`inside.entry.${cell.state}`)}</span>
             {#if cell.index === raft.commit || cell.index === raft.applied}
-              <span class="flag nowrap weight-650 absolute" class:applied={cell.index !== raft.commit}>{[cell.index === raft.commit && t('raft.commit'), cell.index === raft.applied && t('inside.applied')].filter(Boolean).join(' · ')}</span>
+              <span class={['flag nowrap weight-650 absolute', { applied: cell.index !== raft.commit }]}>{[cell.index === raft.commit && t('raft.commit'), cell.index === raft.applied && t('inside.applied')].filter(Boolean).join(' · ')}</span>
             {/if}
           </li>
         {/each}

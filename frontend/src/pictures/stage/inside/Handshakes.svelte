@@ -28,7 +28,7 @@
         {#each handshakes as { id, part } (id)}<option value={id}>{part.server ? `→ ${part.server}` : part.client || t('inside.noCertificate')} · {clockText(part.t_ns)}</option>{/each}
       </select>
       {#each messages as { sender, name }, i (i)}
-        <button class="button small mono" class:text-red={name === 'Alert'} aria-pressed={i === at} onclick={() => ([chosen, opened] = [shown.id, i])}>{sender === 'client' ? `${name} →` : `← ${name}`}</button>
+        <button class={['button small mono', { 'text-red': name === 'Alert' }]} aria-pressed={i === at} onclick={() => ([chosen, opened] = [shown.id, i])}>{sender === 'client' ? `${name} →` : `← ${name}`}</button>
       {/each}
     </div>
     {#if message}

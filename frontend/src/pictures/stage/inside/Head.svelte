@@ -42,7 +42,7 @@
   const leads = $derived(component?.leader ?? null);
 </script>
 
-<header class="line-bottom on-card-high" class:problem={state.tone === 'red-ink'}>
+<header class={['line-bottom on-card-high', { problem: state.tone === 'red-ink' }]}>
  <div class="line aligned gap-12">
   <span class="text-brass"><Icon name={icon} size={1.9} /></span>
   <h2 class="nowrap overflow-hidden shrink" data-testid="inside-name">{nameOf({ kind, id })}</h2>

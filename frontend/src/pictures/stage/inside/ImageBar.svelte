@@ -12,7 +12,7 @@
   <div class="head flex between gap-12"><b class="mono clip" title={image.image}>{name}</b><span class="mono">{bytesText(image.size_bytes)}</span></div>
   <div class="layers flex gap-4" style:width="{Math.max(20, (100 * image.size_bytes) / largest)}%">
     {#each image.layers as layer (layer.digest)}
-      <span class="rounded-small" class:kept={!layer.fetched} style:flex-grow={layer.size_bytes} title={`sha256:${layer.digest} · ${bytesText(layer.size_bytes)}`}></span>
+      <span class={['rounded-small', { kept: !layer.fetched }]} style:flex-grow={layer.size_bytes} title={`sha256:${layer.digest} · ${bytesText(layer.size_bytes)}`}></span>
     {/each}
   </div>
   <p class="muted">{t('inside.layers', { count: image.layers.length })}: {image.layers.map((layer) => bytesText(layer.size_bytes)).join(' + ')} · {t('inside.pulledIn', { time: durationText(image.duration_ns) })}{#if image.layers.some((layer) => !layer.fetched)}{' · '}{t('inside.layersKept', { count: image.layers.filter((layer) => !layer.fetched).length })}{/if}</p>

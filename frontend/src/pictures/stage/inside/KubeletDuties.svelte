@@ -32,7 +32,7 @@
         <dt>{t('inside.server')}</dt><dd class="mono">{certificate.server}</dd>
         <dt>{t('inside.certificate')}</dt><dd class="mono">{[certificate.user, ...certificate.groups].join(', ')}</dd>
         <dt>{t('inside.validFor')}</dt>
-        <dd class:text-red={leftNs <= 0}>{leftNs <= 0 ? t('inside.expired') : leftNs > 2 * DAY_NS ? t('inside.days', { count: Math.round(leftNs / DAY_NS) }) : secondsText(leftNs)}</dd>
+        <dd class={{ 'text-red': leftNs <= 0 }}>{leftNs <= 0 ? t('inside.expired') : leftNs > 2 * DAY_NS ? t('inside.days', { count: Math.round(leftNs / DAY_NS) }) : secondsText(leftNs)}</dd>
         {#if certificate.renewed_ns !== null}<dt>{t('inside.renewed')}</dt><dd>{ago(certificate.renewed_ns)}</dd>{/if}
       </Facts>
     {:else}<p class="muted">{t('inside.noCertificate')}</p>{/if}

@@ -25,16 +25,16 @@
   <Section title={t('inside.podWorkers')} hue="orange" note={workers.length || ''}>
     <ul>
       {#each workers as worker (worker.uid)}
-        {@const at = LIFE.indexOf(worker.state as 'SyncPod')}
+        {const at = $derived(LIFE.indexOf(worker.state as 'SyncPod'))}
         <li class="life grid items-center">
           <PodLink uid={worker.uid} pod={worker.pod} />
           <span class="grid gap-4">
-            <span class="dots grid relative" aria-hidden="true">{#each LIFE as state, i (state)}<i class="relative circle on-card" class:past={i < at} class:here={i === at} title={state}></i>{/each}</span>
+            <span class="dots grid relative" aria-hidden="true">{#each LIFE as state, i (state)}<i class={['relative circle on-card', { past: i < at, here: i === at }]} title={state}></i>{/each}</span>
             <span class="said leading-tight"><b class="mono">{worker.state}</b> <span class="muted">{ago(worker.since_ns)}</span></span>
           </span>
           <span class="probes flex wrapping gap-4-8">
             {#each worker.probes as probe (`${probe.container} ${probe.probe}`)}
-              <span class="probe inline-aligned text-ok weight-600 gap-4" class:bad={!probe.success} title={probe.output}><Icon name={probe.success ? 'tick' : 'cross'} size={0.95} />{t(`inside.probe.${probe.probe as 'liveness'}`)}</span>
+              <span class={['probe inline-aligned text-ok weight-600 gap-4', { bad: !probe.success }]} title={probe.output}><Icon name={probe.success ? 'tick' : 'cross'} size={0.95} />{t(`inside.probe.${probe.probe as 'liveness'}`)}</span>
             {/each}
           </span>
         </li>
@@ -58,7 +58,7 @@
     <Section title={t('inside.reports')}>
       {#if node}
         <ul class="conditions">
-          <li class="aligned wrapping gap-8 pad-4-0" class:bad={node.ready !== 'True'}><Icon name={node.ready === 'True' ? 'tick' : node.ready === 'False' ? 'cross' : 'question'} size={1.1} /><b class="mono">{READY}</b> <span class="mono">{node.ready}</span> <span class="muted">{ago(node.ready_since_ns)}</span></li>
+          <li class={['aligned wrapping gap-8 pad-4-0', { bad: node.ready !== 'True' }]}><Icon name={node.ready === 'True' ? 'tick' : node.ready === 'False' ? 'cross' : 'question'} size={1.1} /><b class="mono">{READY}</b> <span class="mono">{node.ready}</span> <span class="muted">{ago(node.ready_since_ns)}</span></li>
           {#each node.taints as taint (taint)}<li class="bad mono aligned wrapping gap-8 pad-4-0">{taint}</li>{/each}
         </ul>
       {/if}

@@ -20,7 +20,7 @@
   const acts = $derived(work?.acts.slice(0, onopen ? 1 : undefined) ?? []);
 </script>
 
-<section class="card column gap-8 sunken" class:busy={working.length > 0} data-testid="loop-{loop.name}" data-part="loop-{loop.name}">
+<section class={['card column gap-8 sunken', { busy: working.length > 0 }]} data-testid="loop-{loop.name}" data-part="loop-{loop.name}">
   <h3 class="flex between gap-12">
     {#if onopen}<button class="link mono text-start" onclick={onopen}>{loop.name}</button>{:else}<span class="mono">{loop.name}</span>{/if}
     <span class="muted nowrap weight-500 text-16">{t('inside.synced', { count: work ? work.synced + work.failed : 0 })}</span>
@@ -42,7 +42,7 @@
   {#if !onopen && loop.zones.length > 0}<Zones zones={loop.zones} />{/if}
   {#if acts.length > 0}
     {#if !onopen}<h4 class="muted weight-600">{t('inside.recentActions')}</h4>{/if}
-    <div class="grid gap-8" class:tiles={!onopen}>{#each acts as act (act.event)}<LoopAction {act} />{/each}</div>
+    <div class={['grid gap-8', { tiles: !onopen }]}>{#each acts as act (act.event)}<LoopAction {act} />{/each}</div>
   {:else if !work?.failure}
     <p class="muted break-anywhere">{work?.last_key ? t('inside.noDifference', { key: shortKey(work.last_key) }) : t('inside.noDifferenceYet')}</p>
   {/if}

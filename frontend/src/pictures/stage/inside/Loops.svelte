@@ -20,9 +20,9 @@
   <nav class="scroll" aria-label={t('inside.loops')} data-testid="loop-list">
     <button class="list-row weight-600" aria-pressed={!chosen} onclick={() => choose('')}>{t('inside.latestActions')}</button>
     {#each loops as loop (loop.name)}
-      {@const count = loop.work?.acted ?? 0}
+      {const count = $derived(loop.work?.acted ?? 0)}
       <button class="list-row between" aria-pressed={loop === chosen} data-testid="open-loop-{loop.name}" onclick={() => choose(loop.name)}>
-        <span class="mono text-start" class:text-red={loop.work?.failure}>{loop.name}</span>
+        <span class={['mono text-start', { 'text-red': loop.work?.failure }]}>{loop.name}</span>
         <span class="muted nowrap" title={t('inside.actedCount', { count })}>{count || '–'}</span>
       </button>
     {/each}

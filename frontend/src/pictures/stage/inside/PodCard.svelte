@@ -14,11 +14,11 @@
   const idle = $derived(pod.actual === 'off' || pod.actual === 'stopped');
 </script>
 
-<button class="card column gap-8 tinted" class:off={look === 'off' || look === 'terminating'} style:--hue={POD_LOOKS[look].colour} data-testid="podcard-{pod.name}" onclick={() => open({ kind: 'pod', id: pod.uid })}>
+<button class={['card column gap-8 tinted', { off: look === 'off' || look === 'terminating' }]} style:--hue={POD_LOOKS[look].colour} data-testid="podcard-{pod.name}" onclick={() => open({ kind: 'pod', id: pod.uid })}>
   <span class="aligned min-w-0 gap-8"><Icon name={POD_LOOKS[look].icon} size={1.15} tone="hue" /><b class="clip">{name.app}{#if name.suffix}<span class="muted">-{name.suffix}</span>{/if}</b><span class="push-end nowrap weight-600 hue">{t(`pod.${look}`)}</span></span>
   <span class="aligned min-w-0 gap-8 between"><span class="muted">{t('inside.sandboxWord')}</span><span class="mono">{sandbox?.ip || pod.ip || '–'}</span></span>
   {#each pod.containers as container (container.name)}
-    {@const state = idle && container.state === 'running' ? 'terminated' : container.state}
+    {const state = $derived(idle && container.state === 'running' ? 'terminated' : container.state)}
     <span class="aligned min-w-0 gap-8 between boxed pad-4-8"><b class="container mono clip">{container.name}</b><span class="mono muted clip">{container.image}</span><span class="nowrap weight-600 text-{state === 'running' ? 'ok' : 'amber'}">{container.reason || t(`inside.state.${state}`)}</span></span>
   {/each}
   <PodMismatch {pod} />

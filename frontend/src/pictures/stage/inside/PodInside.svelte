@@ -49,7 +49,7 @@
     {#if pod.message && !reasons.some(([reason]) => reason.includes(pod.message.slice(0, 60)))}<p class="notice">{pod.message}</p>{/if}
     <ul class="toolbar" aria-label={t('inside.conditions')}>
       {#each conditions as [type, status] (type)}
-        <li class="tag" class:yes={status === 'True'} title={detail?.reasons[type] ?? ''}>
+        <li class={['tag', { yes: status === 'True' }]} title={detail?.reasons[type] ?? ''}>
           <Icon name={status === 'True' ? 'tick' : 'arc'} size={1.1} /><b class="mono">{type}</b><span class="sr">{status}</span>
         </li>
       {/each}
@@ -74,7 +74,7 @@
       <Section title={t('inside.loops')} note={loops.length} hue="green">{#each loops as loop, i (i)}<LoopCard {loop} />{/each}</Section>
     {/if}
 
-    <div class="card sandbox grid gap-16" class:none={!sandbox} class:stopped={sandbox && sandbox.state !== 'ready'} data-testid="sandbox">
+    <div class={['card sandbox grid gap-16', { none: !sandbox, stopped: sandbox && sandbox.state !== 'ready' }]} data-testid="sandbox">
       <div class="title flex wrapping items-baseline">
         <h3>{t('inside.sandbox')}</h3>
         {#if sandbox}
@@ -87,7 +87,7 @@
       </div>
       <div class="containers grid gap-16">
         {#each pod.containers as container (container.name)}
-          {@const own = sandbox?.containers.filter((each) => each.name === container.name).sort((a, b) => b.attempt - a.attempt)[0]}
+          {const own = $derived(sandbox?.containers.filter((each) => each.name === container.name).sort((a, b) => b.attempt - a.attempt)[0])}
           <ContainerCard
             {container}
             runtime={own}
@@ -106,7 +106,7 @@
     {#if detail && detail.volumes.length > 0}
       <Section title={t('inside.volumes')} note={detail.volumes.length} hue="green" part="volumes">
         <ul class="volumes">
-          {#each detail.volumes as volume (volume.name)}<li class="grid break-anywhere pad-4-0"><b class="mono">{volume.name}</b><span class="mono">{volume.source}</span><span class="muted mono"><LongName text={volume.mounts.join(', ') || t('inside.notMounted')} /></span>{#if volume.state}<span class="state text-amber from-second" class:whole={volume.state === 'published'} data-testid="volume-state">{t(`inside.volume.${volume.state}`)}</span>{/if}</li>{/each}
+          {#each detail.volumes as volume (volume.name)}<li class="grid break-anywhere pad-4-0"><b class="mono">{volume.name}</b><span class="mono">{volume.source}</span><span class="muted mono"><LongName text={volume.mounts.join(', ') || t('inside.notMounted')} /></span>{#if volume.state}<span class={['state text-amber from-second', { whole: volume.state === 'published' }]} data-testid="volume-state">{t(`inside.volume.${volume.state}`)}</span>{/if}</li>{/each}
         </ul>
       </Section>
     {/if}

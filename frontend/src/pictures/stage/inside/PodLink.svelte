@@ -16,7 +16,7 @@
 </script>
 
 {#if look && found}
-  <button class="pod inline-aligned max-w-full weight-600 gap-6 rounded tinted" class:off={look === 'pending' || look === 'off'} style:--hue={POD_LOOKS[look].colour} title="{pod} · {t(`pod.${look}`)}" onclick={() => open({ kind: 'pod', id: found })}>
+  <button class={['pod inline-aligned max-w-full weight-600 gap-6 rounded tinted', { off: look === 'pending' || look === 'off' }]} style:--hue={POD_LOOKS[look].colour} title="{pod} · {t(`pod.${look}`)}" onclick={() => open({ kind: 'pod', id: found })}>
     <Icon name={POD_LOOKS[look].icon} size={1} tone="hue" /><span class="clip">{name}</span><span class="sr">{t(`pod.${look}`)}</span>
   </button>
 {:else}

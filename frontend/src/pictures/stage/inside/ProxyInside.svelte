@@ -40,7 +40,7 @@
 <Section title={t('inside.rules')} hue="pink" note={proxy ? t('inside.rulesWritten', { time: secondsText(store.second * 1e9 - proxy.synced_ns) }) : ''}>
   {#if proxy}<p class="muted">{t(HINTS[choice], { mode: proxy.mode })}</p>{/if}
   {#each rules as service (service.service)}
-    {@const odds = oddsOf(service)}
+    {const odds = $derived(oddsOf(service))}
     <div class="service grid items-center gap-16" data-testid="rules-{service.service}">
       <div class="card grid">
         <button class="link name break-anywhere" onclick={() => chooseObject('services', service.service.replace(/:[^/]*$/, ''))}>{service.service}</button>
@@ -54,7 +54,7 @@
       {:else}
         <ul>
           {#each service.endpoints as endpoint, i (endpoint.endpoint)}
-            {@const there = behind(endpoint.endpoint)}
+            {const there = $derived(behind(endpoint.endpoint))}
             <li class="grid items-center gap-16">
               {#if hasOdds}
                 <span class="mono muted">{inOrder ? fractionOf(endpoint.probability) : `1/${service.count}`}</span>

@@ -48,7 +48,7 @@
 <div class="grid gap-16">
   <div class="queues grid gap-16">
     {#each QUEUES as name, i (name)}
-      {@const pods = queue?.[name] ?? []}
+      {const pods = $derived(queue?.[name] ?? [])}
       <section class="card queue grid content-start gap-8 sunken" style:--hue="var(--{name === 'active' ? 'blue' : name === 'backoff' ? 'amber' : 'red'})">
         <h3 class="flex between gap-16 text-18">{t(`sched.${name}`)}<b class="mono">{queue?.counts[i] ?? 0}</b></h3>
         <ul class="flex wrapping gap-6">
@@ -62,18 +62,18 @@
 
   <div class="stacked">
     <Section title={t('inside.cycle')} hue="blue" note={profile?.profile ?? ''}>
-      <div class="toolbar hand" class:busy={hand !== null}>
+      <div class={['toolbar hand', { busy: hand !== null }]}>
         <span class="muted">{t('sched.pod')}</span>
         {#if hand}<PodLink uid={hand.uid} pod={hand.pod} /><span>{t('sched.attempt', { count: hand.attempts })}</span>{:else}<span>{t('inside.nothingInHand')}</span>{/if}
         {#if !hand && decisions[0]}<span class="muted push-end">{t('inside.lastCycle', { pod: decisions[0].pod.replace(/^default\//, '') })}</span>{/if}
       </div>
       <div class="tracks grid gap-12">
       {#each tracks as track (track.name)}
-        <div class="card track grid content-start gap-8" class:busy={track.busy} data-testid="track-{track.name}">
+        <div class={['card track grid content-start gap-8', { busy: track.busy }]} data-testid="track-{track.name}">
           <h4 class="flex between gap-16 text-18 weight-650">{t(`inside.${track.name}Cycle`)}<span class="muted weight-400 text-16">{t(`inside.${track.name}CycleHint`)}</span></h4>
           <ol class="flex wrapping">
             {#each track.points as { point, plugins } (point)}
-              <li class="grid relative nowrap tight rounded pad-6-8 on-chip" class:none={plugins.length === 0} title={plugins.join(', ')}><b class="mono">{point}</b><span class="muted">{latest[point] ?? (plugins.length > 0 ? t('inside.plugins', { count: plugins.length }) : '–')}</span></li>
+              <li class={['grid relative nowrap tight rounded pad-6-8 on-chip', { none: plugins.length === 0 }]} title={plugins.join(', ')}><b class="mono">{point}</b><span class="muted">{latest[point] ?? (plugins.length > 0 ? t('inside.plugins', { count: plugins.length }) : '–')}</span></li>
             {/each}
           </ol>
         </div>

@@ -11,11 +11,11 @@
   <thead><tr><th>{t('inside.zone')}</th><th>{t('inside.zoneReady')}</th><th>{t('inspect.state')}</th><th>{t('inside.evictionRate')}</th></tr></thead>
   <tbody>
     {#each zones as zone, i (i)}
-      {@const normal = zone.state === 'Normal'}
+      {const normal = $derived(zone.state === 'Normal')}
       <tr>
         <td class="mono nowrap">{zone.name || t('inside.noZone')}</td>
         <td class="mono">{zone.ready}/{zone.ready + zone.not_ready}</td>
-        <td><span class="inline-aligned nowrap mono gap-4" class:text-ok={normal} class:text-red={!normal}><Icon name={normal ? 'tick' : 'cross'} size={1.1} />{zone.state}</span></td>
+        <td><span class={['inline-aligned nowrap mono gap-4', { 'text-ok': normal, 'text-red': !normal }]}><Icon name={normal ? 'tick' : 'cross'} size={1.1} />{zone.state}</span></td>
         <td class="keep-words">{zone.eviction_period_ns > 0 ? t('inside.evictsEvery', { rate: 1e9 / zone.eviction_period_ns }) : t('inside.evictsNot')}</td>
       </tr>
     {/each}

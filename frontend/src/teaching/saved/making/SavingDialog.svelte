@@ -52,6 +52,6 @@
   </div>
   {#snippet actions()}
     {#if made}<button class="button" onclick={save}>{t('saved.again')}</button>{/if}
-    <button class="button" class:primary={made} data-testid="saving-close" onclick={() => (open = false)}>{t(made || wrong ? 'share.close' : 'deploy.cancel')}</button>
+    <button class={['button', { primary: made }]} data-testid="saving-close" onclick={() => (open = false)}>{t(made || wrong ? 'share.close' : 'deploy.cancel')}</button>
   {/snippet}
 </Dialog>

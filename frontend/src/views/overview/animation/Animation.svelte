@@ -37,11 +37,9 @@
   aria-hidden={isOn}
 >
   {#if entry && !map.isLeftOut('etcd') && (entry === moment || !map.isAside('etcd'))}
-    {@const [room, label] = [entryWidth(plan), localize(entry.label)]}
+    {const [room, label] = $derived([entryWidth(plan), localize(entry.label)])}
     <div
-      class="entry fig-loose flex middle gap-0-8"
-      class:wrapping={plan.isUpright}
-      class:new={entry === moment}
+      class={['entry fig-loose flex middle gap-0-8', { wrapping: plan.isUpright, new: entry === moment }]}
       style:translate="calc({rightOf(etcd)}em - 100%) {bottomOf(etcd) + 0.2}em"
       style:max-width="{room}em"
       title="{entry.subject} {label}"
@@ -65,8 +63,7 @@
   {/if}
   {#if card}
     <div
-      class="followed fig-loose"
-      class:unseen={!cardAt}
+      class={['followed fig-loose', { unseen: !cardAt }]}
       style:translate={cardAt && `calc(${cardAt.x}em - 50%) calc(${cardAt.y}em - 50%)`}
       bind:offsetWidth={size.w}
       bind:offsetHeight={size.h}

@@ -30,8 +30,7 @@
 <div class="words minor" data-testid="starting">
   {#each STAGES as stage (stage)}
     <span
-      class="stage text-center"
-      class:muted={shareOf(stage) === 0}
+      class={['stage text-center', { muted: shareOf(stage) === 0 }]}
       style:--share="{shareOf(stage) * 100}%"
       data-stage={stage}
       data-filled={shareOf(stage) === 1}

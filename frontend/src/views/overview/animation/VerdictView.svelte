@@ -50,19 +50,18 @@
 </script>
 
 {#if scores.length === 0 || verdict.refusal}
-  <div class="aligned middle grow gap-4 hue weight-650" class:large={lines > 2} style:--hue={hueOf(result.tone)}>
-    <Sign name={result.icon} /><span class:clip={lines < 2} title={result.text}>{result.text}</span>
+  <div class={['aligned middle grow gap-4 hue weight-650', { large: lines > 2 }]} style:--hue={hueOf(result.tone)}>
+    <Sign name={result.icon} /><span class={{ clip: lines < 2 }} title={result.text}>{result.text}</span>
   </div>
 {:else}
   <div
-    class="score grid items-center"
-    class:huge={isHuge}
+    class={['score grid items-center', { huge: isHuge }]}
     style:--hue="var(--{wins || played.drawn === worker ? 'ok' : 'ink'})"
   >
     <b class="total hue" data-testid="score">{totalOf(verdict)}</b>
     <div class="bar flex">
       {#each scores as score, at (at)}<i
-          class:cut={at === 0 && played.mostPoints > 0}
+          class={{ cut: at === 0 && played.mostPoints > 0 }}
           style:width="{widthOf(score, at)}%"
           style:background={hueOf(score.tone)}
         ></i>{/each}

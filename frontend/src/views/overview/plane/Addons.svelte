@@ -45,7 +45,7 @@
       .map(({ text }) => localize(text))
       .join(', ')}
   >
-    <div class="flex middle gap-0-8" class:wrapping={isTall}>
+    <div class={['flex middle gap-0-8', { wrapping: isTall }]}>
       {#if isTall || textWidth(title + name) + (first.tone === 'ok' ? PADDING : PADDING + SIGN) < w}<span
           class="minor muted clip"
         >

@@ -60,7 +60,7 @@
 
 {#if !plan.isUpright}<div class="ground absolute" style={styleOf(plan.ground)}></div>{/if}
 <div class="absolute aligned gap-8" style={styleOf(plan.head)}>
-  {#if hasTitle}<span class="minor muted weight-600 nowrap" class:push-end={plan.isUpright}>
+  {#if hasTitle}<span class={['minor muted weight-600 nowrap', { 'push-end': plan.isUpright }]}>
       {t('caption.controlPlane')}
     </span>{/if}
   {#each troubled as machine (machine.host.name)}<MachineTag
@@ -79,7 +79,7 @@
     />{/each}
 </div>
 {#each boxes() as each (each.id)}
-  {@const rect = plan.roles.get(each.id)!}
+  {const rect = $derived(plan.roles.get(each.id)!)}
   <RoleView box={each} {rect} isDeciding={each.id === CONTROLLERS && !!plan.decision && !!map.focus?.decision}>
     {#if each.id === API}
       {#if writes > 0 && !plan.isLow}<NoteView

@@ -22,9 +22,10 @@
 </script>
 
 <span
-  class="machine column middle items-center relative min-w-0 rounded"
-  class:tinted={trouble}
-  class:on-chip={isTall && !trouble}
+  class={[
+    'machine column middle items-center relative min-w-0 rounded',
+    { tinted: trouble, 'on-chip': isTall && !trouble },
+  ]}
   style:--hue={hueOf(trouble?.tone ?? 'plain')}
   title={whole}
   data-testid="machine-{machine.host.name}"

@@ -37,7 +37,7 @@
 </script>
 
 <Thing box={{ ...box, chips }} {rect} look={isDeciding ? 'deciding' : ''}>
-  <b class="words weight-650" class:above={title.icon === 'above'}>
+  <b class={['words weight-650', { above: title.icon === 'above' }]}>
     {#if title.icon !== 'none'}<Sign name={box.symbol} symbol />{/if}<span class="title clip">{title.text}</span>
   </b>
   {#if chips.length > 0}

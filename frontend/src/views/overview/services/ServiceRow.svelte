@@ -32,12 +32,12 @@
 {#if row().length > 0}
   <div class="services" data-testid="service-row">
     {#each row() as { box, service, application, brief, isCalled, rect, isLow, shorter }, at (box.id)}
-      {@const name = localize(box.title)}
-      {@const isSubject = !!service && service === map.focus?.service}
-      {@const faint = !!map.focus && !isSubject && (box.tone === 'ok' || box.tone === 'plain')}
-      {@const hasSign = isLow && (plan.isUpright || box.tone !== 'ok')}
-      {@const room = rect.w - (hasSign ? 3.3 : 2.2)}
-      {@const titles = [...(service && !isLow ? [t('service.title', { name })] : []), name, ...shorter]}
+      {const name = $derived(localize(box.title))}
+      {const isSubject = $derived(!!service && service === map.focus?.service)}
+      {const faint = $derived(!!map.focus && !isSubject && (box.tone === 'ok' || box.tone === 'plain'))}
+      {const hasSign = $derived(isLow && (plan.isUpright || box.tone !== 'ok'))}
+      {const room = $derived(rect.w - (hasSign ? 3.3 : 2.2))}
+      {const titles = $derived([...(service && !isLow ? [t('service.title', { name })] : []), name, ...shorter])}
       {#if isCalled && !isLow}<CallLine {service} from={row()[at - 1]!.rect} to={rect} />{/if}
       <Thing
         box={{ ...box, faint }}

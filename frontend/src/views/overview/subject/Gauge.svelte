@@ -13,9 +13,7 @@
 </script>
 
 <span
-  class="gauge relative grow"
-  class:unseen={request + limit === 0}
-  class:limited={limit > 0}
+  class={['gauge relative grow', { unseen: request + limit === 0, limited: limit > 0 }]}
   data-testid="gauge"
   data-used={used}
   data-tone={tone}

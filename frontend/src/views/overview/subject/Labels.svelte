@@ -52,7 +52,7 @@
   </button>
 {/if}
 {#each labels as { name, points, place } (name)}
-  {@const [from, to] = place.y > points.y ? [points.y, place.y] : [bottomOf(place), points.y]}
+  {const [from, to] = $derived(place.y > points.y ? [points.y, place.y] : [bottomOf(place), points.y])}
   <i class="pin absolute no-pointer" style={styleOf({ x: points.x - 0.09, y: from, w: 0.18, h: to - from })}></i>
   <p
     class="label absolute centered text-center leading-tight keep-words no-pointer"

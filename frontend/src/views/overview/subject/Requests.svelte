@@ -55,8 +55,7 @@
 
 {#snippet mark({ x, y }: Point, fails: boolean, uid: string)}
   <i
-    class="end absolute centered circle no-pointer"
-    class:fails
+    class={['end absolute centered circle no-pointer', { fails }]}
     style:left="{x}em"
     style:top="{y}em"
     data-testid="request-end"

@@ -20,11 +20,13 @@
 
 <div class="words row" data-testid="subject-{row.kind}">
   {#if row.kind === 'set'}
-    {@const age = row.age ? t(`subject.${row.age}Set`) : row.set.kind}
-    {@const name = row.set.kind === 'ReplicaSet' ? `${age} ${firstFitting([row.version], 3.7) ?? ''}` : 'Pods'}
-    {@const [ready, wanted] = [row.pods.filter(isWell).length, row.set.desired ?? 0]}
-    {@const width = row.age ? 7.6 + Math.min(3.7, textWidth(row.longest)) : textWidth(name)}
-    {@const count = readyText(ready, wanted, row.pods.filter((pod) => pod.ready).length, room - width - FEWEST_SQUARES)}
+    {const age = $derived(row.age ? t(`subject.${row.age}Set`) : row.set.kind)}
+    {const name = $derived(row.set.kind === 'ReplicaSet' ? `${age} ${firstFitting([row.version], 3.7) ?? ''}` : 'Pods')}
+    {const [ready, wanted] = $derived([row.pods.filter(isWell).length, row.set.desired ?? 0])}
+    {const width = $derived(row.age ? 7.6 + Math.min(3.7, textWidth(row.longest)) : textWidth(name))}
+    {const count = $derived(
+      readyText(ready, wanted, row.pods.filter((pod) => pod.ready).length, room - width - FEWEST_SQUARES),
+    )}
     <span class="rigid" style:min-width="{width}em">{name}</span>
     <Squares
       pods={row.pods}
@@ -35,15 +37,15 @@
     <b class="push-end weight-600">{count}</b>
   {:else if row.kind === 'pending'}<NoteView note={pendingNote(row.pod)} {room} />
   {:else if row.kind === 'target'}
-    {@const { metric, value, target } = row.autoscaler}
-    {@const reading = t('subject.target', { metric: metricOf(metric), value: value || '?', target })}
+    {const { metric, value, target } = $derived(row.autoscaler)}
+    {const reading = $derived(t('subject.target', { metric: metricOf(metric), value: value || '?', target }))}
     <span class="clip">
       {firstFitting([t('subject.autoscaler.saw')], room - textWidth(reading) - 0.4) ?? t('subject.autoscaler')}
     </span>
     <b class="push-end weight-600">{reading}</b>
   {:else if row.kind === 'range'}
-    {@const { least, most } = row.autoscaler}
-    {@const range = t('subject.range', { count: row.pods.length, least, most })}
+    {const { least, most } = $derived(row.autoscaler)}
+    {const range = $derived(t('subject.range', { count: row.pods.length, least, most }))}
     <Squares
       pods={row.pods}
       wanted={0}
@@ -54,29 +56,29 @@
   {:else if row.kind === 'use'}
     <span class="rigid">{t(gauge === 'cpu' ? 'subject.cpu' : 'subject.memory')}</span>
     <Gauge use={row.use} />
-    <b class="amount rigid text-end weight-600" class:text-red={row.use.isKilled}>
+    <b class={['amount rigid text-end weight-600', { 'text-red': row.use.isKilled }]}>
       {row.use.isKilled ? KILLED : amountOf(row.use.used, gauge)}
     </b>
   {:else if row.kind === 'bounds'}
-    {@const { request, limit } = row.use}
+    {const { request, limit } = $derived(row.use)}
     {#if request > 0}<i class="tick rigid"></i>{t('subject.request', { amount: amountOf(request, gauge) })}{/if}
     {#if limit > 0}<i class="tick limit rigid"></i>{t('subject.limit', { amount: amountOf(limit, gauge) })}
     {:else}<span class="muted">{t('subject.noLimit')}</span>{/if}
-    <span class="clip push-end" class:text-red={row.pod.restarts > 0}>
+    <span class={['clip push-end', { 'text-red': row.pod.restarts > 0 }]}>
       {t('subject.restarts', { count: row.pod.restarts })}
     </span>
   {:else if row.kind === 'budget'}
-    {@const { name, needed, healthy } = row.budget}
-    {@const counts = t('subject.needs', { needed, healthy })}
+    {const { name, needed, healthy } = $derived(row.budget)}
+    {const counts = $derived(t('subject.needs', { needed, healthy }))}
     <Sign name="shield" /><span class="clip">
       {t('subject.budget', { name: firstFitting([name], room - textWidth(counts) - 5.5) ?? '' })}
     </span>
     <b class="push-end weight-600">{counts}</b>
   {:else if row.kind === 'eviction'}
-    {@const refused = row.pods.filter(({ uid }) => row.budget.refused.includes(uid)).map(podTitle)}
+    {const refused = $derived(row.pods.filter(({ uid }) => row.budget.refused.includes(uid)).map(podTitle))}
     <NoteView note={evictionNote(row.budget, refused)} {room} />
   {:else if row.kind === 'claim'}
-    {@const facts = [row.claim.detail, ...(row.volume?.places.slice(0, 1) ?? [])].filter(Boolean).join(', ')}
+    {const facts = $derived([row.claim.detail, ...(row.volume?.places.slice(0, 1) ?? [])].filter(Boolean).join(', '))}
     <Sign name="disk" /><span class="clip">
       {t('subject.volume', { name: fitted(row.claim.name, room - textWidth(facts) - 6.5) })}
     </span>

@@ -20,13 +20,13 @@
   const ready = $derived(pods.filter(isWell).length);
 </script>
 
-<span class="flex rigid" class:old={isOld} style:--pitch="{pitch}em" data-testid="squares" data-ready={ready}>
+<span class={['flex rigid', { old: isOld }]} style:--pitch="{pitch}em" data-testid="squares" data-ready={ready}>
   {#if pitch < THINNEST}
     <i class="ready" style:width="{(room * ready) / (count + spare)}em"></i>
     <i class="wanted" style:width="{(room * (count - ready)) / (count + spare)}em"></i>
   {:else}
     {#each Array(count + spare).keys() as at (at)}
-      {@const look = pods[at] ? lookOf(pods[at]) : at < count ? 'wanted' : 'spare'}
+      {const look = $derived(pods[at] ? lookOf(pods[at]) : at < count ? 'wanted' : 'spare')}
       <i class="centered {look}">
         {#if look === 'bad' && pitch === PITCH}<Sign name="cross" />{/if}
       </i>

@@ -40,7 +40,7 @@
 
 {#each parts() as { name, rect, drawn, isBroken } (name)}
   <Thing box={drawn} {rect} look="process">
-    <span class="minor nowrap tight weight-500" class:hue={isBroken || !map.isLesson}>{name}</span>
+    <span class={['minor nowrap tight weight-500', { hue: isBroken || !map.isLesson }]}>{name}</span>
   </Thing>
 {/each}
 

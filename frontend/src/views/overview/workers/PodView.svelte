@@ -84,8 +84,7 @@
 
 {#snippet versionTag()}
   <b
-    class="version minor rigid push-end {version?.isOld ? 'on-chip' : 'on-brass'}"
-    class:slim={!isCard}
+    class={['version minor rigid push-end', version?.isOld ? 'on-chip' : 'on-brass', { slim: !isCard }]}
     data-testid="version"
   >
     {tag}
@@ -115,7 +114,7 @@
     <i class="colour painted absolute no-pointer"></i>
     <span class="words">
       {#if map.task && isCard && textWidth(title) + BESIDE_KIND < rect.w}<span class="muted">{KIND}</span>{/if}
-      <b class="clip grow weight-650" class:minor={!isCard} class:fig-struck={isGone}>
+      <b class={['clip grow weight-650', { minor: !isCard, 'fig-struck': isGone }]}>
         {tag && !isCard && !fitsBeside(title) ? (shortened.length > SHORTEST ? shortened : initials) : title}
       </b>
       {#if tag && !isCard}{@render versionTag()}{/if}

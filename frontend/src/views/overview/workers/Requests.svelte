@@ -45,8 +45,8 @@
   const isQuiet = $derived(map.isAside(SCHEDULER));
 </script>
 
-<div class="requests words grow muted" class:quiet={isQuiet} data-testid="requests-{resource}">
-  <span class="label minor rigid" class:spelled={isSpelledOut} title={t('overview.bar', { resource: label })}>
+<div class={['requests words grow muted', { quiet: isQuiet }]} data-testid="requests-{resource}">
+  <span class={['label minor rigid', { spelled: isSpelledOut }]} title={t('overview.bar', { resource: label })}>
     {isSpelledOut ? t('overview.bar', { resource: label }) : label}
   </span>
   <div
@@ -67,16 +67,13 @@
         title="{name} {Math.round(width)}%"
       ></i>{/each}
     {#if asked > 0}<i
-        class="asked absolute"
-        class:over={asked > free}
+        class={['asked absolute', { over: asked > free }]}
         style:left="{100 - percent(free)}%"
         style:width="{Math.min(percent(asked), percent(free) + 4)}%"
       ></i>{/if}
   </div>
   {#if fitsAll || !isSpelledOut}<span
-      class="amount minor rigid text-end"
-      class:wide={asked > 0}
-      class:text-red={asked > free}
+      class={['amount minor rigid text-end', { wide: asked > 0, 'text-red': asked > free }]}
     >
       {map.task
         ? t('workspace.cpu', { used: taken / unit, all: node[own] / unit })

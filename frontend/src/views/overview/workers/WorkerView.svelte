@@ -93,10 +93,7 @@
 </script>
 
 <div
-  class="worker absolute {tone}"
-  class:tile={isTile}
-  class:faint={isFaint}
-  class:ringed={ring && ring !== 'plain'}
+  class={['worker absolute', tone, { tile: isTile, faint: isFaint, ringed: ring && ring !== 'plain' }]}
   style={styleOf(scaled(rect, 1 / inside.scale))}
   style:font-size="{inside.scale}em"
   style:--hue={hueOf(ring && ring !== 'plain' ? ring : tone)}
@@ -154,10 +151,10 @@
           {firstFitting([trace.brief ?? ''], titleRoom)}
         </b>{/if}
     {:else}
-      {@const words = firstFitting([title, map.titleOf(name, 0)], titleRoom * 1.05) ?? ''}
-      <span class="flex" class:above={textWidth(words) + 0.9 >= titleRoom}><Sign name={states()[0]?.icon} /></span><span
-        class="minor nowrap tight"
-      >
+      {const words = $derived(firstFitting([title, map.titleOf(name, 0)], titleRoom * 1.05) ?? '')}
+      <span class={['flex', { above: textWidth(words) + 0.9 >= titleRoom }]}>
+        <Sign name={states()[0]?.icon} />
+      </span><span class="minor nowrap tight">
         {words}
       </span>
     {/if}

@@ -137,7 +137,7 @@
     <textarea
       class="mono"
       bind:value={text}
-      use:focused
+      {@attach focused}
       spellcheck="false"
       aria-label={t('download.text')}
       data-testid="download-text"
@@ -163,8 +163,7 @@
         {t('download.byHand')}
       </button>{/if}
     {#if source}<button
-        class="button"
-        class:primary={!takesText}
+        class={['button', { primary: !takesText }]}
         aria-disabled={isFetching}
         data-testid="download-fetch"
         onclick={fetchIt}

@@ -48,12 +48,12 @@
 <div class="aligned wrapping gap-8 grow min-w-0" onkeydown={keys} data-testid="editor-question">
   {#if question.kind === 'save'}
     <span>{t('editor.askSave')}</span>
-    <button class="button small" use:focused onclick={() => yes(false)}>{t('editor.yes')}</button>
+    <button class="button small" {@attach focused} onclick={() => yes(false)}>{t('editor.yes')}</button>
     <button class="button small" onclick={() => editing.quit()}>{t('editor.no')}</button>
   {:else}
     <label class="aligned gap-8 grow min-w-0 nowrap">
       {t(question.kind === 'name' ? 'editor.askName' : 'editor.askSearch')}
-      <input class="mono grow min-w-0" autocapitalize="off" spellcheck="false" value={question.kind === 'name' ? editing.name : ''} use:focused />
+      <input class="mono grow min-w-0" autocapitalize="off" spellcheck="false" value={question.kind === 'name' ? editing.name : ''} {@attach focused} />
     </label>
   {/if}
   <button class="button small" onclick={end}>{t('editor.cancel')}</button>

@@ -64,7 +64,7 @@
     {#if editing.question}
       {#key editing.question}<EditorQuestion {editing} question={editing.question} />{/key}
     {:else}
-      <span class="status mono min-w-0" class:error={editing.notice.isError} role="status" data-testid="editor-status">
+      <span class={['status mono min-w-0', { error: editing.notice.isError }]} role="status" data-testid="editor-status">
         {#if editing.mode !== 'normal'}<b>-- {editing.mode.toUpperCase()} --</b>{/if}
         {editing.notice.text || `${editing.name} ${marks}`}
       </span>
@@ -74,8 +74,8 @@
           <button class="button mono" onmousedown={keepFocus} onclick={() => press('Tab')}>{t('editor.tab')}</button>
           {#if isVi}<button class="button" disabled={editing.mode === 'insert'} onmousedown={keepFocus} onclick={() => press('i')}>{t('editor.type')}</button>{/if}
         {/if}
-        <button class="button" class:small={!settings.phone} data-testid="editor-save" disabled={editing.isCutOff} onmousedown={keepFocus} onclick={save}>{t('editor.save')}</button>
-        <button class="button" class:small={!settings.phone} data-testid="editor-quit" onmousedown={keepFocus} onclick={() => editing.leave()}>{t('editor.quit')}</button>
+        <button class={['button', { small: !settings.phone }]} data-testid="editor-save" disabled={editing.isCutOff} onmousedown={keepFocus} onclick={save}>{t('editor.save')}</button>
+        <button class={['button', { small: !settings.phone }]} data-testid="editor-quit" onmousedown={keepFocus} onclick={() => editing.leave()}>{t('editor.quit')}</button>
       </span>
     {/if}
   </div>
