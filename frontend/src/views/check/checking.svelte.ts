@@ -6,7 +6,7 @@ import { posting, serverUrl } from '../../backends/backend';
 import { api, serverFile } from '../../state/api';
 import { route } from '../../state/route.svelte';
 import { localize, t } from '../../text/index.svelte';
-import type { CheckReportView, CheckRequest, DisplayText, FailureToWatch, FindingView } from '../../wire';
+import type { CheckReportView, CheckRequest, DisplayText, FailureToWatchInput, FindingView } from '../../wire';
 import { type CheckLine, linesOf } from './answers';
 import { type ChosenFile, readChosen } from './files';
 
@@ -66,7 +66,7 @@ class Checking {
   }
 
   /** Opens a branch in which the failure happens, and plays it. */
-  async watch(watch: FailureToWatch): Promise<void> {
+  async watch(watch: FailureToWatchInput): Promise<void> {
     const asked = currentPlace();
     [this.isOpening, this.error] = [true, ''];
     try {
@@ -84,7 +84,7 @@ class Checking {
     }
   }
 
-  private async *ask(signal: AbortSignal, watch?: FailureToWatch): AsyncGenerator<CheckLine> {
+  private async *ask(signal: AbortSignal, watch?: FailureToWatchInput): AsyncGenerator<CheckLine> {
     const request: CheckRequest = { ...this.input!, applied: this.applied.map(({ fix }) => fix.apply), watch };
     yield* linesOf(await serverFile(serverUrl('/api/check'), posting(request)), signal);
   }

@@ -1,6 +1,6 @@
 /** Tells the class's server about the attempts in this browser. It does one thing at a time, so that no report of an
  * earlier attempt can overtake a move. */
-import type { AttemptReport, ErrorDetail } from '../../../wire';
+import type { AttemptReportInput, ErrorDetail } from '../../../wire';
 import { kept } from './kept';
 import { posting, type Sent } from '../../backend';
 
@@ -77,7 +77,7 @@ export class Reporter {
   }
 
   private async sendOne(exercise: string, version: string): Promise<void> {
-    const report = await this.fromWorker<AttemptReport>(`/api/own/report?exercise=${encodeURIComponent(exercise)}`);
+    const report = await this.fromWorker<AttemptReportInput>(`/api/own/report?exercise=${encodeURIComponent(exercise)}`);
     const answer = await fetch('./api/browser/report', posting({ holder: kept().holder, takes: this.taken.has(exercise), report }));
     if (answer.status === ELSEWHERE) {
       this.onElsewhere(exercise);
