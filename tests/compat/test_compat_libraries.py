@@ -7,7 +7,6 @@ import platform
 import re
 import subprocess
 import sys
-import unicodedata
 import zlib
 import zoneinfo
 from datetime import UTC, datetime, timedelta
@@ -89,10 +88,10 @@ def test_what_is_packed_can_be_unpacked() -> None:
     assert gzip.decompress(gzipped(b"orrery" * 1000)) == b"orrery" * 1000
 
 
-@pytest.mark.skipif(unicodedata.unidata_version != "14.0.0", reason="this Python has another version of Unicode")
 def test_printable_characters_are_those_of_unicode_14() -> None:
-    signs = map(chr, (*range(0x20000), *range(0x20000, 0x110000, 97)))
-    assert [sign for sign in signs if is_printable(sign) != sign.isprintable()] == []
+    """Later versions of Unicode only add to them."""
+    printable = "".join(filter(is_printable, map(chr, range(0x110000))))
+    assert printable.isprintable() and len(printable) == 144_516
 
 
 @pytest.mark.skipif(platform.libc_ver()[0] != "glibc", reason="it is compared with the GNU C library")

@@ -11,4 +11,6 @@ def copy_checkout(folder):
         output = (".", "build", "artifacts", "dist") if parent == str(ROOT) else ()
         return [name for name in names if name in ("node_modules", "__pycache__") or name.startswith(output)]
 
-    return shutil.copytree(ROOT, folder, ignore=left_out)
+    shutil.copytree(ROOT, folder, ignore=left_out)
+    shutil.copy(ROOT / ".python-version", folder)
+    return folder
