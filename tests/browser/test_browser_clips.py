@@ -107,7 +107,7 @@ def is_alive(process):
 ])
 def test_a_stopped_export_keeps_the_old_file_and_leaves_no_process(victim, number, code, problem, headless, tmp_path):
     output = tmp_path / "clip.mp4"
-    output.write_text("earlier")
+    output.write_bytes(earlier := b"\0\0\0 ftypisom")
     command = [sys.executable, "-m", "orrery.cli", "lesson", "export", SMALL, output, "--seed=7", "--browser", headless]
     environment = {**os.environ, "PYTHONPATH": str(ROOT / "backend")}
     with psutil.Popen(command, stderr=subprocess.PIPE, text=True, env=environment) as export:
@@ -119,7 +119,7 @@ def test_a_stopped_export_keeps_the_old_file_and_leaves_no_process(victim, numbe
         (said,) = (line for line in export.stderr if line.strip() and not line.startswith("Rendered"))
         assert problem in said and export.wait(HANG_S) == code
     until(lambda: not any(map(is_alive, family)), "all its processes have exited")
-    assert [*tmp_path.iterdir()] == [output] and output.read_text() == "earlier"
+    assert [*tmp_path.iterdir()] == [output] and output.read_bytes() == earlier
 
 
 @pytest.mark.long

@@ -1,10 +1,9 @@
 """The input and the output file of `orrery lesson export`."""
 
 import difflib
-import signal
-import tempfile
+import re
 from collections.abc import Iterable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -12,14 +11,21 @@ import click
 
 from orrery.cli.headless import own_server
 from orrery.cli.options import checked_lesson
+from orrery.cli.output_files import FileKind
 from orrery.cli.preparation import prepare_sections
 from orrery.server.classroom.library import id_of
-from orrery.system.files import move
-from orrery.system.processes import known_signals
 from orrery.teaching.exercises.library import exercise_names
 from orrery.teaching.lessons.library import BUILT_IN, COURSE
 from orrery.teaching.lessons.outline import SCENE_PREFIX, Outline, Section, scene_lesson
 from orrery.teaching.scenes import MERGED, SCENES
+
+# How the page begins a lesson's HTML file (`saved/making/page.ts`) and a handout (`handout.ts`).
+_EXPORT = rb'(?s)<!doctype html>.*(<body data-saved="lesson">|</title><style>body \{ max-width: 48rem;)'
+EXPORTED_LESSON = FileKind("an exported lesson or handout", re.compile(_EXPORT).match)
+CLIPS = {
+    ".mp4": FileKind("an MP4 video", lambda start: start[4:8] == b"ftyp"),
+    ".gif": FileKind("a GIF", lambda start: start.startswith(b"GIF8")),
+}
 
 
 @dataclass(frozen=True)
@@ -57,29 +63,3 @@ def find_source(file: Path, seed: int, *, prefers_scene: bool = True) -> Source:
     if name in BUILT_IN and not is_file:
         return Source(name, Outline(lesson), seed)
     return Source(id_of(lesson), Outline(lesson), seed, file)
-
-
-@contextmanager
-def replacing(output: Path) -> Iterator[Path]:
-    """Yields a path in a temporary folder. The file there replaces `output` only if the block succeeds."""
-    if not output.absolute().parent.is_dir():
-        raise click.ClickException(f"the folder {output.parent} does not exist.")
-    target, is_device = output.resolve(), output.exists() and not output.is_file()
-    with ExitStack() as stack:
-        for number in known_signals("SIGTERM", "SIGHUP", "SIGBREAK"):  # clean up as for Ctrl-C, except under nohup
-            if signal.getsignal(number) == signal.SIG_DFL:
-                stack.callback(signal.signal, number, signal.signal(number, signal.default_int_handler))
-        try:
-            folder = tempfile.TemporaryDirectory(prefix=".orrery-", dir=None if is_device else target.parent)
-        except OSError as error:
-            raise click.ClickException(f"cannot write {output} ({error.strerror}): choose another folder.") from None
-        draft = Path(stack.enter_context(folder), f"draft{output.suffix.lower()}")
-        try:
-            yield draft
-        except KeyboardInterrupt:
-            click.echo(f"orrery: the export was interrupted, so {output} was not written.", err=True)
-            raise click.Abort from None
-        if is_device:
-            output.write_bytes(draft.read_bytes())
-        else:
-            move(draft, target)

@@ -1,24 +1,27 @@
 """The file that `--trace` names."""
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import BinaryIO
 
-import click
+from orrery.cli.output_files import FileKind, OutputFile
+
+TRACE = FileKind("a trace", re.compile(rb'\{"type":"\w+","id":\d+,"time_ns":').match)
 
 
 class TraceFile:
     """Writes the lines of a trace. An error is raised by `check`, not while writing: that happens inside the
     simulation, which would take it for an error of the cluster."""
 
-    def __init__(self, path: Path, file: BinaryIO) -> None:
-        self._path = path
+    def __init__(self, output: OutputFile, file: BinaryIO) -> None:
+        self._output = output
         self._file = file
         self._error: OSError | None = None
 
     def __call__(self, lines: bytes) -> None:
-        """Ignores lines after `close`: a discarded cluster still closes its connections."""
+        """Ignores lines after the file is closed: a discarded cluster still closes its connections."""
         if self._error is None and not self._file.closed:
             try:
                 self._file.write(lines)
@@ -28,27 +31,18 @@ class TraceFile:
     def check(self) -> None:
         """Raises a ClickException if something could not be written."""
         if self._error is not None:
-            raise click.ClickException(f"--trace {self._path} cannot be written: {self._error.strerror}.")
-
-    def close(self) -> None:
-        try:
-            self._file.close()
-        except OSError as error:
-            self._error = self._error or error
+            with self._output.reporting():
+                raise self._error
 
 
 @contextmanager
-def trace_file(path: Path | None) -> Iterator[TraceFile | None]:
+def trace_file(path: Path | None, inputs: Iterable[Path | None]) -> Iterator[TraceFile | None]:
     """A writer for a trace; None without a path. Raises ClickException if the file cannot be written."""
     if path is None:
         yield None
         return
-    try:
-        file = TraceFile(path, path.open("wb"))
-    except OSError as error:
-        raise click.ClickException(f"--trace {path} cannot be written: {error.strerror}.") from None
-    try:
-        yield file
-    finally:
-        file.close()
-    file.check()
+    output = OutputFile(path, TRACE, inputs, option="--trace")
+    with output.opened() as file:
+        trace = TraceFile(output, file)
+        yield trace
+        trace.check()

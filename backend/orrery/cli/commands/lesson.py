@@ -6,11 +6,14 @@ from pathlib import Path
 import click
 
 from orrery.cli.options import checked_lesson, read_lesson, seed_option
+from orrery.cli.output_files import FileKind, OutputFile
 from orrery.cli.progress import Progress
 from orrery.system.console import quoted, writes_utf8
 from orrery.system.features import require_unix
 
 SCHEMA_FILE = "lesson.schema.json"
+SCHEMA = FileKind("Orrery's schema for lessons", lambda start: b'"$defs"' in start and b'"Alternative"' in start)
+NEW_LESSON = FileKind("empty", lambda start: False)  # a lesson is somebody's work, so the example never replaces one
 SHORT_FORMS = (
     "Write app=NAME or pod/NAME for pod:UID, just the name for host:NAME, 'request' for request:EVENT, and KIND/NAME "
     "for a Service, claim, quota or autoscaler."
@@ -31,16 +34,11 @@ def new(file: Path) -> None:
     """Write a short, commented example lesson to FILE (default: lesson.yaml), plus a JSON Schema for your editor."""
     from orrery.teaching.lessons.library import EXAMPLE
 
-    try:
-        with file.open("x", encoding="utf-8") as written:
-            written.write(f"# yaml-language-server: $schema={SCHEMA_FILE}\n{EXAMPLE.read_text(encoding='utf-8')}")
-    except FileExistsError:
-        raise click.ClickException(f"{file} already exists: choose a different file name.") from None
-    except OSError:
-        if file.is_file():
-            file.unlink()
-        raise
-    file.with_name(SCHEMA_FILE).write_text(_schema(), encoding="utf-8")
+    if file.exists():
+        raise click.ClickException(f"{file} already exists: choose a different file name.")
+    lesson = OutputFile(file, NEW_LESSON)
+    OutputFile(file.with_name(SCHEMA_FILE), SCHEMA, [file]).write(_schema().encode())
+    lesson.write(f"# yaml-language-server: $schema={SCHEMA_FILE}\n{EXAMPLE.read_text(encoding='utf-8')}".encode())
     name = quoted(str(file))
     click.echo(f"Wrote {file} and {SCHEMA_FILE}. Next:\n  orrery lesson check {name}\n  orrery serve --lesson {name}")
 
@@ -147,7 +145,7 @@ def prepare(files: tuple[Path, ...], with_scenes: bool, seed: int) -> None:
 
 @command.command()
 @click.argument("file", type=click.Path(path_type=Path))
-@click.argument("output", type=click.Path(path_type=Path, dir_okay=False, writable=True))
+@click.argument("output", type=click.Path(path_type=Path, dir_okay=False))
 @click.option("--handout", is_flag=True, help="Write a printable page with a picture of each step.")
 @click.option("--steps", metavar="RANGE",
               help="The steps to include in a clip, numbered as on the page: 8, 8-10 or 8-.  [default: all]")
@@ -184,9 +182,8 @@ def export(
         raise click.ClickException("a handout is an HTML page: omit --handout, or use a file name ending in .html.")
     if not is_clip and (steps is not None or theme or size or output.suffix.lower() in OTHER_VIDEOS):
         raise click.ClickException(f"cannot write a clip to {output}: use a file name ending in .mp4 or .gif.")
-    if output.exists() and file.exists() and output.samefile(file):
-        raise click.ClickException(f"{output} is the lesson itself: choose a different output file.")
-    with exporting.replacing(output) as draft:
+    kind = exporting.CLIPS.get(output.suffix.lower(), exporting.EXPORTED_LESSON)
+    with OutputFile(output, kind, [file]).draft() as draft:
         source = exporting.find_source(file, seed, prefers_scene=is_clip)
         if is_clip:
             look = lesson_clip.Look(lang, theme or "light", CLIP_SCALES.get(size or "", 1))

@@ -53,7 +53,7 @@ def command(file: Path, plugins: tuple[Path, ...], trace_path: Path | None) -> i
     except NotText as error:
         raise click.ClickException(f"{name}: {error}.") from None
     begin_s = time.perf_counter()
-    with trace_file(trace_path) as write, Progress() as progress:
+    with trace_file(trace_path, [file, *plugins]) as write, Progress() as progress:
         run = LocalRun()
         if write is not None:
             run.listen("trace", write)

@@ -97,7 +97,7 @@ def command(
     from orrery.kernel import DEFAULT_EPOCH_S
     from orrery.run.documents import new_run, to_text
 
-    with trace_file(trace_path) as write, Progress() as progress:
+    with trace_file(trace_path, [config, script, *plugins]) as write, Progress() as progress:
         begin_s = time.perf_counter()
         run = LocalRun()
         if write is not None:
