@@ -6,9 +6,7 @@ The page's tests read its progress (`frontend/src/views/course/progress.test.ts`
 import csv
 import io
 import json
-import os
 import tarfile
-import time
 from contextlib import closing
 from pathlib import Path
 
@@ -88,13 +86,8 @@ def test_the_saved_patches_remove_their_finding():
 
 @pytest.fixture
 def data(tmp_path):
-    """As if the server had been killed just now: a class keeps attempts for 30 days, and people for one."""
     with tarfile.open("data.tar.gz") as archive:
         archive.extractall(tmp_path)
-    for path in (tmp_path / "data").rglob("*"):
-        if path.name == "progress.json":
-            path.write_text(json.dumps(json.loads(path.read_text()) | {"opened_s": time.time()}))
-        os.utime(path)
     return tmp_path / "data"
 
 

@@ -3,7 +3,6 @@
 import json
 import shutil
 import tarfile
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -82,8 +81,6 @@ def test_the_killed_class_continues_and_a_copy_of_its_data_has_everything(tmp_pa
     for path in (tmp_path / "archive/state/orrery").iterdir():
         shutil.copy(path, tmp_path / "state" / path.name.replace("19400", str(ports.port)))
     data = tmp_path / "archive/data"
-    for path in data.glob("runs/*/progress.json"):  # a class keeps attempts for 30 days
-        path.write_text(json.dumps(json.loads(path.read_text()) | {"opened_s": time.time()}))
 
     server = classroom.start(tmp_path, *COMMAND, "--data", str(data), earlier=ports)
     try:

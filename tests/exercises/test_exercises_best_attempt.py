@@ -65,9 +65,10 @@ def test_undo_keeps_the_points_of_an_exam_until_they_are_outdone(tmp_path):
             await room.exercises.undo(key, 0, anywhere)
             assert room.exercises.attempts.get(key).progress.points == 0
             assert (room.card(in_exam=True), room.card(), room.row().met) == (("working", 1), ("new", 0), ("one",))
-            assert actions(await hand_ins.make(room.exercises, "ann", "ann", room.exam)) == [1, 0]
+            assert [len(each.met) for each in room.exercises.attempts.get(key).to_hand_in(runs_on=True)] == [1, 0]
             await room.scale(key, 2)
             assert room.card(in_exam=True) == ("passed", 3)
+            await room.exams.end("ann", room.exam)
             assert actions(await hand_ins.make(room.exercises, "ann", "ann", room.exam)) == [1]
 
     asyncio.run(work())

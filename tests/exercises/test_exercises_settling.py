@@ -75,6 +75,7 @@ def test_a_task_that_makes_room_for_the_next_one_gets_its_points(tmp_path, monke
             monkeypatch.setattr("orrery.server.classroom.students.attempt_branches.MOST_PLAYING", 0)
             room.exercises.branches.make_room("ann")
             assert not room.exercises.branches.playing("ann") and room.card(in_exam=in_exam) == ("working", 0)
+            await room.exams.close(room.exam, ["ann"])
             assert await graded(room, room.exam * in_exam) == 3
             await settle(room)
             assert room.card(in_exam=in_exam) == ("passed", 3) and room.row().is_passed

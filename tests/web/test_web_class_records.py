@@ -85,7 +85,7 @@ def test_the_lecturer_opens_and_closes_an_exam(room, tmp_path):
     assert early.do("class/exam", exam=room.exam, is_open=False).status_code == 403
     set_open(room, False)
     seen = early.ask("exercises")["exams"][0]
-    assert (seen["is_open"], seen["left_s"], seen["is_time_up"]) == (False, 0, True)
+    assert (seen["is_open"], seen["left_s"], seen["is_time_up"], seen["is_closed"]) == (False, 0, False, True)
     assert "is over" in early.do("exercise", action="open", exam=room.exam, exercise=TASK).text
     assert "not open" in room.begin_exam(late).text and room.begin_exam(room.presenter).is_success
 

@@ -33,11 +33,13 @@ class ExamView(Model):
     left_s: float | None
     has_one_sitting: bool       # for the person who asks
     is_open: bool               # that person can begin it
-    is_time_up: bool            # it is over, and the student has not ended it
+    is_time_up: bool            # it is over, and neither the student nor the lecturer has ended it
     runs_on: bool               # it has just ended, so goals may still be met
     branches: tuple[str, ...]   # in which its tasks play
     pass_mark: int = 0          # per cent; 0: it has none
     hides_checks: bool = False  # goals do not show what is expected and found
+    is_closed: bool = False     # the lecturer has ended this person's sitting
+    task_count: int = 0         # `exercises` is empty while the exam is closed to the person who asks
 
 
 class ExerciseList(Model):

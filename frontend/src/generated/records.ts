@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 d118bbe6c37a1ebb48352939be44e76e35f0e86c66b6b4feeff4bbdad696336e
+// schema sha256 3e3d8051fc5ded4a7d0da1b5014c2a22bf42f96acc261b08c9b633ba063d1344
 
 export type Records = unknown;
 export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList;
@@ -4231,6 +4231,10 @@ export interface ExamView {
    */
   hides_checks: boolean;
   id: string;
+  /**
+   * @default false
+   */
+  is_closed: boolean;
   is_open: boolean;
   is_time_up: boolean;
   left_s: number | null;
@@ -4240,6 +4244,10 @@ export interface ExamView {
    */
   pass_mark: number;
   runs_on: boolean;
+  /**
+   * @default 0
+   */
+  task_count: number;
   title: Words;
 }
 /**

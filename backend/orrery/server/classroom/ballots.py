@@ -40,7 +40,10 @@ class Ballot(BaseModel):
         votes.pop(device, None)
         if voter not in votes and len(votes) >= MAX_VOTERS:
             raise ValueError(localized(
-                "at most {most} devices can vote", "기기는 {most}대까지 투표할 수 있습니다.", most=MAX_VOTERS
+                "{most} devices have already voted on this question: the presenter can reset its votes, and load a "
+                "class list so that each student has one vote",
+                "이 질문에는 이미 기기 {most}대가 투표했습니다. 발표자가 투표를 초기화하고 수강생 명단을 불러오면 "
+                "학생마다 한 표씩 투표할 수 있습니다.", most=MAX_VOTERS,
             ))
         votes[voter] = option
 

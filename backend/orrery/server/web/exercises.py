@@ -28,6 +28,7 @@ from orrery.server.web.access.people import People, person_of
 from orrery.server.web.api.forwarding import branch_of
 from orrery.server.web.reading import read_in_thread
 from orrery.teaching.exercises.hand_in import read_hand_in
+from orrery.teaching.lessons.library import exam_names
 
 
 def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: People) -> None:
@@ -62,7 +63,8 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
         key = AttemptKey(student, asked.exercise, asked.exam)
 
         def check() -> None:
-            check_place(manager, person)
+            is_set = asked.exam not in exam_names()  # anybody can begin the practice exam at any time
+            check_place(manager, person, for_exam=is_set and service.clocks.is_running(student, asked.exam))
 
         if asked.action == "prepare":
             await service.expect(key)

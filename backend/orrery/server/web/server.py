@@ -174,7 +174,6 @@ async def serve(
         )
     lessons.resume(new=options.new)
     exercises.load()
-    people.forget_students(lambda student: bool(exercises.attempts.of(student) or exercises.clocks.sittings(student)))
     unsaved = UnsavedChanges(manager, people, lessons, exercises)
     await etcd.update()
     works = (etcd.run(), exercises.run(), AttemptSettler(manager, exercises).run(), in_browsers.run(), unsaved.run())

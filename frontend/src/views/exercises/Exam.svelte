@@ -9,7 +9,7 @@
   import ExamClock from './ExamClock.svelte';
   import HandInDialog from './HandInDialog.svelte';
   import Marked from './Marked.svelte';
-  import { byTopic, percentOf, pointsOf } from './progress';
+  import { byTopic, endingOf, percentOf, pointsOf } from './progress';
 
   const { exam }: { exam: ExamView } = $props();
   const total = $derived(pointsOf(exam.exercises));
@@ -40,7 +40,7 @@
   {/if}
 </header>
 {#if exam.left_s === 0}
-  <p class="notice brass text-18" role="status" data-testid="exam-ended"><b>{t(exam.is_time_up ? 'exam.timeUp' : 'exam.over')}</b> {t(runsOn ? 'exam.runsOn' : 'exam.noMoreWork')}</p>
+  <p class="notice brass text-18" role="status" data-testid="exam-ended"><b>{t(endingOf(exam))}</b> {t(runsOn ? 'exam.runsOn' : 'exam.noMoreWork')}</p>
   <section class="card grid gap-12 one-column" data-testid="exam-result">
     <h3 class="text-24">{t('exam.result', { ...total, percent: percentOf(total) })}</h3>
     {#if exam.pass_mark}{const passes = $derived(percentOf(total) >= exam.pass_mark)}<p class="text-20 weight-650 {passes ? 'text-ok' : 'text-red'}" data-testid="exam-verdict">{t(passes ? 'exam.passed' : 'exam.failed', { mark: exam.pass_mark })}</p>{/if}
@@ -62,7 +62,7 @@
     </p>
   </section>
 {:else}
-  <p class="leading-wide text-18">{t('exam.facts', { count: exam.exercises.length, minutes: exam.minutes })}. {t('exam.rules')}{#if exam.pass_mark}{' '}{t('exam.mark', { mark: exam.pass_mark })}{/if}{#if exam.has_one_sitting}{' '}<b>{t('exam.once')}</b>{/if}</p>
+  <p class="leading-wide text-18">{t('exam.facts', { count: exam.task_count || exam.exercises.length, minutes: exam.minutes })}. {t('exam.rules')}{#if exam.pass_mark}{' '}{t('exam.mark', { mark: exam.pass_mark })}{/if}{#if exam.has_one_sitting}{' '}<b>{t('exam.once')}</b>{/if}</p>
   {#if exam.left_s}<Cards cards={exam.exercises} />
   {:else if waits}<p class="notice brass" role="status" data-testid="exam-not-open">{t('exam.notOpen')}</p>
   {:else}<p><button class="button primary" data-testid="exam-begin" onclick={() => change('begin-exam')}>{t('exam.begin')}</button></p>{/if}

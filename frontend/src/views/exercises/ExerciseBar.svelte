@@ -17,7 +17,7 @@
   import Goals from './Goals.svelte';
   import Marked from './Marked.svelte';
   import Paragraphs from './Paragraphs.svelte';
-  import { lastChanges, metCount } from './progress';
+  import { endingOf, lastChanges, metCount } from './progress';
   import Setback from './Setback.svelte';
 
   const { record } = $derived(exercise);
@@ -39,7 +39,7 @@
         <!-- After an exam, the server may count goals that this cluster has not had the time to meet. -->
         {#if record.steps}<span class="tag">{record.step + 1}/{record.steps}</span>{:else if !attempts.ended}<span class="tag">{settings.upright ? `${metCount(record.goals)}/${record.goals.length}` : t('exercise.metCount', { met: metCount(record.goals), count: record.goals.length })}</span>{/if}<Icon name="chevron" size={1} turn={open ? 180 : 0} />
       </button>
-      {#if attempts.ended}<b class="text-red clip">{t(attempts.ended.is_time_up ? 'exam.timeUp' : 'exam.over')}</b>{:else if exam}<ExamClock {exam} />{/if}
+      {#if attempts.ended}<b class="text-red clip">{t(endingOf(attempts.ended))}</b>{:else if exam}<ExamClock {exam} />{/if}
       {#if isOwn}
         <button class="button primary rigid push-end" data-testid="exercise-back" onclick={() => attempts.show(record.exercise)}>{t(settings.upright ? 'exercise.task' : 'exercise.back')}</button>
         <IconButton icon="cross" label={t('exercise.leave')} data-testid="exercise-leave" onclick={() => attempts.leave()} />

@@ -67,7 +67,7 @@
       {#snippet face()}<Icon name="ellipsis" />{/snippet}
       {#if record.has_variants && !attempts.examOf(record.exercise)}<button class="list-row" data-testid="vary" onclick={() => (dialogs.vary = true)}><Icon name="again" size={1.1} />{t('exercise.vary')}</button>{/if}
       <button class="list-row" data-testid="own-kubectl" onclick={() => (dialogs.kubectl = true)}><Icon name="kubectl" size={1.1} />{t('exercise.kubectl')}</button>
-      <button class="list-row" data-testid="hand-in" onclick={() => (dialogs.handIn = true)}><Icon name="share" size={1.1} />{t('exercise.handIn')}</button>
+      {#if !attempts.examOf(record.exercise)}<button class="list-row" data-testid="hand-in" onclick={() => (dialogs.handIn = true)}><Icon name="share" size={1.1} />{t('exercise.handIn')}</button>{/if}
       <MoveButton look="list-row" />
     </Dropdown>
   {/if}

@@ -1,5 +1,5 @@
 /** Counts and orders goals and exercises. */
-import type { ExerciseCard, ExerciseRecord, GoalView } from '../../wire';
+import type { ExamView, ExerciseCard, ExerciseRecord, GoalView } from '../../wire';
 
 export const TOPICS: readonly ExerciseCard['topic'][] = ['workloads', 'networking', 'storage', 'architecture', 'troubleshooting'];
 
@@ -26,6 +26,9 @@ export function lastChanges({ debrief, last_action }: Pick<ExerciseRecord, 'debr
 }
 
 export const pointsOf = (cards: readonly ExerciseCard[]) => ({ earned: cards.reduce((sum, card) => sum + card.earned, 0), points: cards.reduce((sum, card) => sum + card.points, 0) });
+
+/** The text that says why a sitting is over. */
+export const endingOf = ({ is_closed, is_time_up }: Pick<ExamView, 'is_closed' | 'is_time_up'>) => (is_closed ? 'exam.closedEarly' : is_time_up ? 'exam.timeUp' : 'exam.over');
 
 export const percentOf = ({ earned, points }: { earned: number; points: number }): number => Math.floor((100 * earned) / Math.max(1, points));
 

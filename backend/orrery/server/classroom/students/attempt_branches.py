@@ -113,7 +113,7 @@ class AttemptBranches:
             self._delete_soon(student, branch)
 
     def delete(self, folder: RunFolder) -> None:
-        """Deletes a run with its branch. If that fails, the run is deleted with old runs."""
+        """Deletes a run with its branch. If that fails, it stays among the earlier runs."""
         for branch in list(self._manager.branches.values()):
             if branch.folder.id == folder.id and self._manager.is_wanted(branch):
                 self._manager.remove(branch.id)

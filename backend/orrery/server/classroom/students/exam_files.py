@@ -10,6 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from orrery.runner.private_files import make_folder, replace_file
+from orrery.server.classroom.students.exams import EXAMS
 from orrery.system.files import remove_file
 from orrery.teaching.exercises.library import exercise_names
 from orrery.teaching.lessons.format import Lesson
@@ -18,22 +19,20 @@ log = logging.getLogger("orrery.server.classroom")
 
 
 class ExamFiles:
-    def __init__(self, folder: Path) -> None:
-        self._folder = folder
+    def __init__(self, data: Path) -> None:
+        self._folder = data / EXAMS / "files"
         self.kept: dict[str, Lesson] = {}
         self._begun: Mapping[str, Collection[str]] = {}
         self._ids: dict[str, str] = {}
 
     def load(self, begun: Mapping[str, Collection[str]], given: Mapping[str, Lesson]) -> None:
-        """Reads the copies of the `begun` exams, each given with the tasks that were opened, and deletes the others.
-        Earlier releases kept no copies, so these are made of the `given` exams."""
+        """Reads the copies of the `begun` exams, each given with the tasks that were opened. Earlier releases kept no
+        copies, so these are made of the `given` exams."""
         self._begun = begun
         for path in sorted(self._folder.glob("*.json")):
             try:
                 if path.stem in begun:
                     self.kept[path.stem] = Lesson.model_validate_json(path.read_bytes())
-                else:
-                    remove_file(path)
             except (OSError, ValueError):
                 log.warning("%s cannot be read: load this exam's file on the server to see its results.", path)
         for name, exam in self.as_begun(given).items():
@@ -46,6 +45,10 @@ class ExamFiles:
             make_folder(self._folder)
             replace_file(self._folder / f"{name}.json", exam.model_dump_json().encode())
             self.kept[name] = exam
+
+    def delete(self, name: str) -> None:
+        """Deletes the copy of an exam, if there is one. Raises OSError."""
+        remove_file(self._folder / f"{name}.json")
 
     def as_begun(self, exams: Mapping[str, Lesson]) -> dict[str, Lesson]:
         """The same exams, by the ids that their sittings have."""

@@ -11,29 +11,34 @@ from pydantic import TypeAdapter
 
 from orrery.kernel import localized
 from orrery.records.base import Model
+from orrery.runner.damage import DAMAGED, keep_original
 from orrery.runner.private_files import make_folder, replace_file
-from orrery.server.classroom.students.kept import KEPT_S
 from orrery.system.files import remove_file
 from orrery.teaching.exercises.hand_in import RUNS_ON_S
 
-MOST_STUDENTS = 2_000
-MOST_EXAMS = 50  # of one student; the oldest is forgotten
+EXAMS = "exams"  # in the data folder
 
 log = logging.getLogger("orrery.server.classroom")
 
 
 class ExamSitting(Model):
     """One time that a student takes an exam. `end_s`: in Unix seconds. `number`: 1 for the student's first.
-    `earlier_best`: the points of the sittings before, whose attempts it has replaced."""
+    `earlier_best`: the points of the sittings before, whose attempts it has replaced. `is_ended_early`: by the student.
+    `is_closed`: by the lecturer."""
 
     end_s: float
     number: int = 1
     is_ended_early: bool = False
     earlier_best: int = 0
+    is_closed: bool = False
 
     @property
     def left_s(self) -> float:
         return max(0.0, self.end_s - time.time())
+
+    @property
+    def is_time_up(self) -> bool:
+        return not (self.left_s or self.is_ended_early or self.is_closed)
 
     @property
     def runs_on_s(self) -> int:
@@ -47,8 +52,8 @@ _SITTINGS = TypeAdapter(dict[str, ExamSitting | float])  # a number is the end o
 class ExamClocks:
     """The sittings, in a file for each student. `problem`: why the end of a closed exam is not on the disk."""
 
-    def __init__(self, folder: Path) -> None:
-        self._folder = folder
+    def __init__(self, data: Path) -> None:
+        self._folder = data / EXAMS
         self._unsaved: dict[str, dict[str, ExamSitting]] = {}  # by student
         self.problem = ""
 
@@ -61,14 +66,20 @@ class ExamClocks:
             return {}
         except (OSError, ValueError):
             log.warning("%s cannot be read: the exams in it must be restarted.", self._path(student))
+            with suppress(OSError):
+                keep_original(self._path(student))  # the next sitting replaces the file
             return {}
         return {exam: one if isinstance(one, ExamSitting) else ExamSitting(end_s=one) for exam, one in found.items()}
 
     def begun(self) -> set[str]:
-        return {exam for student in ("", *(path.stem for path in self._of_class())) for exam in self.sittings(student)}
+        students = ("" if path == self._path("") else path.stem for path in self._folder.glob("*.json"))
+        return {exam for student in students for exam in self.sittings(student)}
 
     def is_sitting(self, student: str) -> bool:
         return any(each.left_s for each in self.sittings(student).values())
+
+    def is_running(self, student: str, exam: str) -> bool:
+        return any(each.left_s for name, each in self.sittings(student).items() if name == exam)
 
     def sitting(self, student: str, exam: str) -> ExamSitting:
         found = self.sittings(student).get(exam)
@@ -103,7 +114,8 @@ class ExamClocks:
         """Ends a student's time, also if the disk is full: then `save_again` writes that."""
         sittings = self.sittings(student)
         if exam in sittings and sittings[exam].left_s:
-            self._unsaved[student] = sittings | {exam: sittings[exam].model_copy(update={"end_s": time.time()})}
+            closed = sittings[exam].model_copy(update={"end_s": time.time(), "is_closed": True})
+            self._unsaved[student] = sittings | {exam: closed}
 
     async def save_again(self) -> None:
         try:
@@ -114,29 +126,19 @@ class ExamClocks:
         except OSError as error:
             self.problem = error.strerror or str(error)
 
-    def forget_old(self) -> None:
-        for path in self._of_class():
-            with suppress(OSError):
-                if time.time() - path.stat().st_mtime > KEPT_S:
-                    remove_file(path)
+    def delete(self, student: str) -> None:
+        """Deletes all sittings of a student. Raises OSError."""
+        path = self._path(student)
+        for each in (*(self._folder / DAMAGED).glob(f"{path.name}*"), path):
+            remove_file(each)
 
     def _keep(self, student: str, exam: str, sitting: ExamSitting) -> None:
-        if student and not self._path(student).exists() and len(self._of_class()) >= MOST_STUDENTS:
-            raise ValueError(localized(
-                "this server can store exams for at most {most} students: start the server with a different --data "
-                "folder",
-                "서버는 학생 {most}명까지의 시험을 보관합니다. --data를 바꿔 서버를 시작하세요.", most=MOST_STUDENTS,
-            ))
-        others = [each for each in self.sittings(student).items() if each[0] != exam]
-        self._write(student, dict([*others, (exam, sitting)][-MOST_EXAMS:]))
+        self._write(student, self.sittings(student) | {exam: sitting})
 
     def _write(self, student: str, sittings: dict[str, ExamSitting]) -> None:
         make_folder(self._folder)
         replace_file(self._path(student), _SITTINGS.dump_json(dict(sittings)))
         self._unsaved.pop(student, None)
-
-    def _of_class(self) -> list[Path]:
-        return [path for path in self._folder.glob("*.json") if path != self._path("")]
 
     def _path(self, student: str) -> Path:
         return self._folder / f"{student or 'own'}.json"

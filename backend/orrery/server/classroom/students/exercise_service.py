@@ -61,16 +61,15 @@ class ExerciseService:
 
     @cached_property
     def clocks(self) -> ExamClocks:
-        return ExamClocks(self._manager.store.root / "exams")
+        return ExamClocks(self._manager.store.root)
 
     @cached_property
     def exam_files(self) -> ExamFiles:
-        return ExamFiles(self._manager.store.root / "exams" / "files")
+        return ExamFiles(self._manager.store.root)
 
     def load(self) -> None:
         """Finds the attempts of earlier servers, and the branches that they have again after a crash."""
         self.attempts.load()
-        self.clocks.forget_old()
         begun = {exam: set[str]() for exam in sorted(self.clocks.begun() - set(exam_names()))}
         for key in (each.key for each in self.attempts if each.key.exam in begun):
             begun[key.exam].add(key.exercise)

@@ -15,7 +15,13 @@ RESUME_S = 900.0  # for one hand-in of a member of a class
 
 
 async def make(service: ExerciseService, student: str, name: str, exam: str) -> HandIn:
+    """Collects a student's practice, or the tasks of an exam after the sitting. Raises OSError and ValueError."""
     async with service.turn(student):
+        if service.clocks.is_running(student, exam):
+            raise ValueError(localized(
+                "you cannot hand in during the exam: end the exam first",
+                "시험 중에는 제출할 수 없습니다. 먼저 시험을 끝내세요.",
+            ))
         catalogue = await service.catalogue()
         chapters = () if exam else catalogue.chapters
         own = [each for each in service.attempts.of(student) if each.key.exam == exam]

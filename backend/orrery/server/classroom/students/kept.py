@@ -1,6 +1,6 @@
 """Attempts on the disk. Each is a run whose folder has two more files:
 
-    attempt.json   whose attempt it is; such a run is neither listed nor deleted with old runs
+    attempt.json   whose attempt it is; such a run is not listed with the earlier runs, and never expires
     progress.json  how far it has come, so that lists and hand-ins need no replay
 
 An attempt that runs in a student's browser has an empty run, and its inputs in handed.json. The folder also has the
@@ -34,8 +34,7 @@ from orrery.teaching.exercises.hand_in import LONGEST_NS, HandedAttempt, handed_
 from orrery.teaching.exercises.progress import AttemptProgress
 
 PROGRESS, HANDED = "progress.json", "handed.json"
-KEPT_S = 30 * 24 * 3600.0  # after its last use, for a member of a class, whose cookie lasts as long
-MOST_ATTEMPTS, MOST_OF_ONE = 10_000, 200  # a hand-in holds as many as a student can have
+MOST_OF_ONE = 200  # exercises and chapters that a student of a class can begin; a hand-in holds as many
 
 log = logging.getLogger("orrery.server.classroom")
 
@@ -226,19 +225,19 @@ class KeptAttempts:
     def load(self) -> None:
         """Reads the attempts. Of two for one key, which a crash may leave, the later one counts."""
         for each in sorted(filter(None, map(_read, self._store.attempts())), key=lambda each: each.label.created_s):
-            if each.key.student and time.time() - each.opened_s > KEPT_S:
-                self.forget(each)
-            elif (known := self.get(each.key)) is None or known.folder.id != each.folder.id:
+            if (known := self.get(each.key)) is None or known.folder.id != each.folder.id:
                 self._put(each)
 
     def check_room(self, key: AttemptKey) -> None:
-        is_full = sum(map(len, self._by_student.values())) >= MOST_ATTEMPTS or len(self.of(key.student)) >= MOST_OF_ONE
-        if is_full and self.get(key) is None:
+        """Raises ValueError if a student may not begin another exercise. Exams and the presenter have no limit."""
+        is_limited = bool(key.student) and not key.exam and self.get(key) is None
+        if is_limited and sum(not each.key.exam for each in self.of(key.student)) >= MOST_OF_ONE:
             raise ValueError(localized(
-                "a server can store at most {most} attempts ({own} per student): start the server with a different "
-                "--data folder",
-                "서버는 실습을 {most}개까지, 한 학생당 {own}개까지 보관합니다. --data를 바꿔 서버를 시작하세요.",
-                most=MOST_ATTEMPTS, own=MOST_OF_ONE,
+                "you have started {most} exercises and chapters, which is the limit for one student: your lecturer can "
+                "make room by starting the server with a new --data folder, or by deleting this class with 'orrery "
+                "class delete'",
+                "학생 한 명이 시작할 수 있는 실습과 장 {most}개를 모두 사용했습니다. 강사가 새 --data 디렉터리로 "
+                "서버를 시작하거나 'orrery class delete'로 이 수업을 삭제하면 공간이 생깁니다.", most=MOST_OF_ONE,
             ))
 
     def add(

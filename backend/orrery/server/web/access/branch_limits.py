@@ -1,5 +1,6 @@
 """How many branches a person may have, and to whom a new branch belongs."""
 
+import time
 from collections import Counter
 
 from orrery.kernel import localized
@@ -8,6 +9,7 @@ from orrery.runner.refusals import Refusal
 from orrery.server.branches.branch import Branch
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.web.access.people import MAX_BRANCHES, ClassRole, Person
+from orrery.teaching.exercises.hand_in import RUNS_ON_S
 
 FOR_PRESENTER = 8  # branches
 
@@ -54,10 +56,10 @@ def check_branch_limit(manager: RunManager, person: Person) -> None:
     check_place(manager, person)
 
 
-def check_place(manager: RunManager, person: Person) -> None:
+def check_place(manager: RunManager, person: Person, *, for_exam: bool = False) -> None:
     """Raises Refusal if only the places for the presenter are left."""
     is_full = _open_now(manager) >= manager.most - FOR_PRESENTER
-    if is_full and person.role is not ClassRole.PRESENTER and not _free_a_place(manager, person):
+    if is_full and person.role is not ClassRole.PRESENTER and not _free_a_place(manager, person, for_exam):
         raise Refusal(422, localized(
             "there is no room for another branch: ask the presenter to close some",
             "브랜치를 더 만들 수 없습니다. 발표자에게 브랜치를 닫아 달라고 요청하세요.",
@@ -68,10 +70,10 @@ def _open_now(manager: RunManager) -> int:
     return sum(branch.state != "stored" for branch in manager.branches.values())
 
 
-def _free_a_place(manager: RunManager, person: Person) -> bool:
+def _free_a_place(manager: RunManager, person: Person, for_exam: bool) -> bool:
     """Closes a participant's branch, because one browser can join again and again as a new person: one of the address
-    that has the most, and only if nobody works with it or that address has more than its share. False if there is
-    none."""
+    that has the most, and only if nobody works with it or that address has more than its share. The task of an exam
+    takes the place of any branch that is not part of an exam. False if there is none."""
     owned = [branch for branch in manager.branches.values() if branch.owner and branch.state != "stored"]
     count = Counter(branch.usage.address for branch in owned)
 
@@ -83,6 +85,9 @@ def _free_a_place(manager: RunManager, person: Person) -> bool:
 
     idle = [branch for branch in owned if not (branch.is_in_use or branch.usage.has_recent_client)]
     found = [branch for branch in idle if is_abandoned(branch) or (branch.usage.address and has_too_many(branch))]
+    if for_exam and not found:
+        others = [branch for branch in owned if branch.exercise.ends_s <= time.time() - RUNS_ON_S]
+        found = [branch for branch in others if branch in idle] or others
     if found:
         manager.remove(max(found, key=lambda branch: (count[branch.usage.address], is_abandoned(branch))).id)
     return bool(found)

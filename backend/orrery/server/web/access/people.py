@@ -22,7 +22,7 @@ from starlette.requests import HTTPConnection
 
 from orrery.kernel import localized
 from orrery.runner.refusals import Refusal
-from orrery.server.classroom.students.class_list import MOST_LISTED, ListedStudent
+from orrery.server.classroom.students.class_list import ListedStudent
 from orrery.server.web.access.people_file import ClassRole as ClassRole
 from orrery.server.web.access.people_file import KnownPeople, KnownPerson, PeopleFile
 
@@ -164,13 +164,6 @@ class People:
         """Those who have begun exercises, by their person's id."""
         return {each.id: ListedStudent(each.student_id, each.name) for each in self._kept.values() if each.is_student}
 
-    def forget_students(self, has_work: Callable[[str], bool]) -> None:
-        """If there are many: those without a code whose work has expired."""
-        if len(self._kept) > MAX_PEOPLE:
-            for person in [each for each in self._kept.values() if not each.code and not has_work(each.id)]:
-                self._forget(person)
-            self._keep()
-
     def leave(self, token: str) -> Person | None:
         """The token is not valid any more. Returns its person, if that was their last device: they are a viewer now,
         so their open terminals are closed."""
@@ -210,9 +203,6 @@ class People:
             person.student_id, person.code = student.id, person.code or _new_code()
             person.name, person.has_listed_name = student.name or person.name, bool(student.name)
             self._kept[person.id] = person
-        dropped = [each for each in known.values() if not each.is_student and not self.is_listed(each)]
-        for person in dropped[:-MOST_LISTED]:
-            self._forget(person)
         self._keep()
 
     def is_listed(self, person: Person) -> bool:
