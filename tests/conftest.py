@@ -81,6 +81,14 @@ def _settings_of_the_process_are_restored() -> Iterator[None]:
         log.handlers, log.propagate, log.disabled = [], True, False
 
 
+@pytest.fixture(scope="session", autouse=True)
+def _the_users_data_folder_is_not_used(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """`orrery grade` would find the key of a class that the developer has taught."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("data-home")))
+        yield
+
+
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LiveServer]:
     """A server for this test module, started with `orrery serve`."""

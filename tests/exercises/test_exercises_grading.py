@@ -58,7 +58,7 @@ def test_only_actions_earn_points(tmp_path, monkeypatch, capsys):
     ]
     assert "another release of Orrery (0.0.1)" in rows[1][-1]
 
-    assert orrery(["grade", "absent.json", "--lesson", "lesson.yaml"]) == 1
+    assert orrery(["grade", "half.json", "--lesson", "lesson.yaml"]) == 0
     assert "Wrote grades-2.csv." in capsys.readouterr().out and (tmp_path / "grades.csv").read_bytes() == data
 
 

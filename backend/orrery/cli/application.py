@@ -2,6 +2,7 @@
 
 import contextlib
 import importlib
+import keyword
 import os
 import sys
 from collections.abc import Sequence
@@ -18,6 +19,7 @@ COMMANDS = {
     "serve": "Start the server, which serves the page and the Kubernetes API.",
     "lesson": "Write, check and export lessons and exercises.",
     "grade": "Grade students' exercise hand-ins.",
+    "class": "List and delete classes, with their students, votes and exam results.",
     "site": "Build a static site that runs a cluster in each visitor's browser.",
     "runs": "List, open, rename and delete the server's earlier runs.",
     "run": "Run a cluster at full speed without a browser, and print a JSON summary.",
@@ -48,7 +50,7 @@ class Commands(click.Group):
             return None
         if cmd_name in UNIX_ONLY:
             require_unix(f"'orrery {cmd_name}'")
-        module = importlib.import_module(f"orrery.cli.commands.{cmd_name}")
+        module = importlib.import_module(f"orrery.cli.commands.{cmd_name}{'_' * keyword.iskeyword(cmd_name)}")
         command: click.Command = module.command
         return command
 

@@ -15,15 +15,17 @@ Row = list[str | int]
 def table(files: Sequence[GradedFile], exercises: Mapping[str, Exercise]) -> Iterator[str]:
     """Exercises that nobody has begun are left out."""
     begun = [name for name in exercises if any(name in file.grades for file in files)]
-    totals = {file.most for file in files if file.hand_in is not None} or {most_points(exercises.values())}
+    totals = {file.most for file in files if file.hand_in is not None}
     shared = totals.pop() if len(totals) == 1 else None
-    rows = [["name", *begun, f"of {shared}" if shared is not None else "points", "hints", "file"]]
+    has_exam = any(file.trust for file in files)
+    total_head = f"of {shared}" if shared is not None else "points"
+    rows = [["name", *begun, total_head, "hints", *["signature"] * has_exam, "file"]]
     for file in files:
         points = [str(_points(file, name)) if name in file.grades else "-" for name in begun]
         total = f"{_points(file)} of {file.most}" if shared is None and file.most is not None else str(_points(file))
         sums = [total, str(file.hints)] if file.hand_in is not None else ["-", "-"]
         who = " ".join(dict.fromkeys((file.student, printable(file.name).strip())))
-        rows.append([who or "-", *points, *sums, printable(file.source)])
+        rows.append([who or "-", *points, *sums, *[file.trust or "-"] * has_exam, printable(file.source)])
     widths = [max(map(_width, column)) for column in zip(*rows, strict=True)]
     for row in rows:
         yield "  ".join(cell + " " * (width - _width(cell)) for cell, width in zip(row, widths, strict=True)).rstrip()
@@ -45,31 +47,42 @@ def csv_rows(files: Sequence[GradedFile], exercises: Mapping[str, Exercise]) -> 
             else:
                 cells += [*(UNCHECKED if each is None else each for each in found.goals), found.hints]
         sums: Row = [_points(file), file.hints] if file.hand_in is not None else ["", ""]
-        yield [file.name, file.source, *sums, *cells, *[file.student] * has_ids, "; ".join(file.notes)]
+        notes = [*_unverified(file), *file.notes]
+        yield [file.name, file.source, *sums, *cells, *[file.student] * has_ids, "; ".join(notes)]
 
 
 def gradebook_rows(files: Sequence[GradedFile], exercises: Mapping[str, Exercise], *, is_exam: bool) -> Iterator[Row]:
     """A row for each student. Points are a number, or empty with a note: an import accepts nothing else."""
     yield ["id", "name", "total", *map(Verbatim, exercises), "note"]
     for student, own in by_student(files).items():
-        counted = [max(own, key=_exam_rank)] if is_exam else own
+        counted = [max(own, key=_exam_rank)] if is_exam else [each for each in own if each.trust != "rejected"] or own
         points = {name: _best(counted, each) for name, each in exercises.items()}
         notes = [f"the best of {len(own)} hand-ins with this id"] * (len(own) > 1)
         if any(file.shares_work for file in own):
             notes.append("another student handed in the same attempt")
-        if counted[0].is_other_work:
+        if counted[0].trust == "rejected":
+            points = dict.fromkeys(exercises)
+            notes.append("no exam points: the hand-in has no valid signature")
+        elif counted[0].is_other_work:
             points = dict.fromkeys(exercises)
             notes.append("not from this exam")
         elif unchecked := [name for name, each in points.items() if each is None]:
             notes.append(f"could not be checked: {', '.join(unchecked)}")
+        notes += dict.fromkeys(note for file in counted for note in _unverified(file))
         total = "" if None in points.values() else sum(filter(None, points.values()))
         cells = ("" if each is None else each for each in points.values())
-        yield [Verbatim(student), Verbatim(own[0].name), total, *cells, "; ".join(notes)]
+        yield [Verbatim(student), Verbatim(counted[0].name), total, *cells, "; ".join(notes)]
 
 
-def _exam_rank(file: GradedFile) -> tuple[bool, bool, int]:
-    """Sittings are not mixed. One that could not be checked may be the best."""
-    return not file.is_other_work, bool(file.unchecked), file.points()
+def _unverified(file: GradedFile) -> list[str]:
+    return [file.trust] if file.trust == "unverified" else []
+
+
+def _exam_rank(file: GradedFile) -> tuple[bool, bool, bool, bool, int]:
+    """Sittings are not mixed. A signed file outranks the others, and one that could not be checked may be the best."""
+    return (
+        not file.is_other_work, file.trust == "verified", file.trust != "rejected", bool(file.unchecked), file.points(),
+    )
 
 
 def _best(files: Sequence[GradedFile], exercise: Exercise) -> int | None:

@@ -3,13 +3,15 @@
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Literal
 
 from orrery.kernel import MILLISECOND
 from orrery.machinery.encoding.text import read_text
 from orrery.run.documents import MAX_TEXT
 from orrery.run.release import release
 from orrery.teaching.exercises.grading import Grade
-from orrery.teaching.exercises.hand_in import HandedAttempt, HandIn, read_hand_in
+from orrery.teaching.exercises.hand_in import HandedAttempt, HandIn, parse_hand_in
+from orrery.teaching.exercises.signatures import Verdict, verify
 from orrery.teaching.lessons.format import Exercise, Lesson, in_both
 from orrery.teaching.lessons.spreadsheet import printable
 
@@ -20,7 +22,7 @@ MOST_NAMED = 3  # files or reasons in one note
 class GradedFile:
     """`hand_in`: None if the file cannot be read. `exercises`: those that were set. `most`: their points; None if it is
     not known what was set. `grades`: of the best attempt at each one. `is_other_work`: it is not from the exam that is
-    graded."""
+    graded. `verdict`: on its signature; None without a key. `trust`: what follows from that; "" for practice."""
 
     source: str
     hand_in: HandIn | None = None
@@ -30,6 +32,8 @@ class GradedFile:
     notes: list[str] = field(default_factory=list)
     is_other_work: bool = False
     shares_work: bool = False  # with another student's file
+    verdict: Verdict | None = None
+    trust: Literal["", "verified", "unverified", "rejected"] = ""
 
     @property
     def name(self) -> str:
@@ -60,7 +64,7 @@ class GradedFile:
 
     @property
     def has_problem(self) -> bool:
-        return self.hand_in is None or self.is_other_work or bool(self.unchecked)
+        return self.hand_in is None or self.is_other_work or self.trust == "rejected" or bool(self.unchecked)
 
     def points(self, exercise: str = "") -> int:
         return sum(_points(each) for name, each in self.grades.items() if exercise in ("", name))
@@ -115,12 +119,13 @@ def most_points(exercises: Iterable[Exercise]) -> int:
     return sum(goal.points for each in exercises for goal in each.graded)
 
 
-def read_source(source: str) -> GradedFile:
-    """A file with a hand-in or its link, or the link itself."""
+def read_source(source: str, key: bytes | None = None) -> GradedFile:
+    """Reads a file with a hand-in or its link, or the link itself. With a key, it also checks the signature."""
     is_link = "#/hand-in/" in source
     found = GradedFile(f"{source[:40]}…" if is_link else source)
     try:
-        found.hand_in = read_hand_in(source if is_link else read_text(Path(source), MAX_TEXT))
+        found.hand_in, document = parse_hand_in(source if is_link else read_text(Path(source), MAX_TEXT))
+        found.verdict = verify(document, key) if key is not None else None
     except OSError as error:
         found.notes.append(f"it cannot be read: {error.strerror}")
     except ValueError as error:

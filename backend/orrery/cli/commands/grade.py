@@ -1,6 +1,7 @@
 """`orrery grade`."""
 from __future__ import annotations
 
+from codecs import BOM_UTF8
 from collections.abc import Sequence
 from itertools import chain, count
 from pathlib import Path
@@ -8,12 +9,16 @@ from typing import TYPE_CHECKING
 
 import click
 
-from orrery.cli.options import ray_option, read_lesson
+from orrery.cli.options import data_option, ray_option, read_lesson
+from orrery.cli.output_files import FileKind, OutputFile
 from orrery.cli.progress import Progress
 
 if TYPE_CHECKING:
     from orrery.cli.grades import GradedFile
     from orrery.teaching.lessons.format import Exercise, Lesson
+
+GRADES = FileKind("a CSV of grades", lambda start: start.removeprefix(BOM_UTF8).startswith(b"name,file,points,"))
+GRADEBOOK = FileKind("a gradebook", lambda start: start.removeprefix(BOM_UTF8).startswith(b"id,name,total,"))
 
 
 @click.command()
@@ -28,53 +33,74 @@ if TYPE_CHECKING:
 @click.option("--gradebook", type=click.Path(path_type=Path, dir_okay=False),
               help="Also write a CSV to import into a gradebook, with one row per student ID and one column per "
                    "assigned exercise.")
+@data_option
+@click.option("--key", "key_file", type=click.Path(path_type=Path, dir_okay=False), metavar="FILE",
+              help="The key with which the class server signed exam hand-ins. Default: hand-in.key in the data folder.")
+@click.option("--allow-unverified", is_flag=True,
+              help="Also award exam points to files that this key did not sign, such as hand-ins from Orrery 1.0. They "
+                   "are marked as unverified.")
 @click.option("--cpu-minutes", type=click.FloatRange(0, 10_000, min_open=True), default=15.0, show_default=True,
               help="The CPU time limit per file. A single attempt may use up to a third of it.")
 @ray_option("Grade on all CPUs of the Ray cluster at this address.")
 def command(
     files: tuple[str, ...], lesson: Path | None, names: tuple[str, ...], csv_file: Path | None, gradebook: Path | None,
-    cpu_minutes: float, ray: str | None,
+    data: Path | None, key_file: Path | None, allow_unverified: bool, cpu_minutes: float, ray: str | None,
 ) -> int:
-    """Grade hand-ins: files, links, or files that contain a link.
+    """Grade hand-ins: files, folders, links, or files that contain a link.
 
     Each student's actions are replayed against the lesson's own starting state and goals, so any results claimed in the
     file are ignored. The best attempt at each exercise counts. An attempt that breaks a rule earns no points, and
-    practice attempts do not count towards an exam. The exit code is 1 if a file cannot be read or is not from that
-    exam, or if a goal could not be checked.
+    practice attempts do not count towards an exam. If the key of the class server is found, an unsigned or edited file
+    earns no exam points. Without the key, exam points are marked as unverified.
+
+    The exit code is 1 if a file cannot be read, is not from that exam or has no valid signature, or if a goal could not
+    be checked. If no hand-in can be read, nothing is written.
     """
     from orrery.cli import grade_tables, grades
+    from orrery.cli.grade_inputs import read_inputs
     from orrery.cli.grade_replays import grade_all
+    from orrery.cli.grade_signatures import apply_signatures, find_key
     from orrery.runner.cores import usable_cores
     from orrery.server.remote.seeds import ClusterExecutor
-    from orrery.teaching.lessons.spreadsheet import spreadsheet
+    from orrery.teaching.lessons.spreadsheet import printable, spreadsheet
 
     if not cpu_minutes > 0:
         raise click.ClickException(f"--cpu-minutes {cpu_minutes}: specify a number, such as 30.")
     given = _lesson_at(lesson) if lesson is not None else None
-    _check_target("--csv", csv_file, [*files, lesson])
-    _check_target("--gradebook", gradebook, [*files, lesson, csv_file])
-    graded = [grades.read_source(each) for each in files]
+    key = find_key(key_file, data)
+    graded, skipped = read_inputs(files, key.secret)
+    inputs = [*(each.source for each in graded), lesson, key.path]
+    details = _output("--csv", csv_file or _new_file(gradebook), GRADES, inputs)
+    book = _output("--gradebook", gradebook, GRADEBOOK, [*inputs, details.path]) if gradebook is not None else None
+    for path in skipped:
+        click.echo(printable(f"Skipped {path}, which is not a hand-in."), err=True)
+    if all(each.hand_in is None for each in graded):
+        for each in graded:
+            click.echo(printable(f"{each.source}: {'; '.join(each.notes)}."), err=True)
+        click.echo("orrery: no hand-in could be read, so nothing was written: check the names above.", err=True)
+        return 1
+    apply_signatures(graded, allows_unverified=allow_unverified)
     exercises = _assign(graded, given, names)
-    if gradebook is not None and given is None:
+    if book is not None and given is None:
         _check_is_known(graded, has_names=bool(names))
     cluster = ClusterExecutor(ray) if ray else None
     with Progress() as progress:
         grade_all(graded, cluster, cluster.cpus if cluster else usable_cores(), 60 * cpu_minutes, progress)
     grades.note_shared_work(graded)
     click.echo("\n".join(grade_tables.table(graded, exercises)))
-    csv_file = csv_file or _new_file(gradebook)
-    csv_file.write_bytes(spreadsheet(grade_tables.csv_rows(graded, exercises)))
-    click.echo(f"Wrote {csv_file}.")
-    if gradebook is not None:
+    if any(each.trust for each in graded):
+        click.echo(key.summary)
+    details.write(spreadsheet(grade_tables.csv_rows(graded, exercises)))
+    click.echo(f"Wrote {details.path}.")
+    if book is not None:
         is_exam = given.exam if given is not None else any(each.exam for each in graded)
         if given is None and not names and not is_exam:
-            exercises = {name: each for name, each in exercises.items() if any(name in one.grades for one in graded)}
             click.echo(
                 "Without --lesson or --exercise, the gradebook includes every exercise that at least one student "
                 "started."
             )
-        gradebook.write_bytes(spreadsheet(grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam)))
-        click.echo(f"Wrote {gradebook}.")
+        book.write(spreadsheet(grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam)))
+        click.echo(f"Wrote {book.path}.")
     return int(any(each.has_problem for each in graded))
 
 
@@ -92,27 +118,38 @@ def _lesson_at(path: Path) -> Lesson:
 
 
 def _assign(files: Sequence[GradedFile], given: Lesson | None, names: Sequence[str]) -> dict[str, Exercise]:
-    """Tells each file what was set, and returns all those exercises."""
+    """Tells each file what was set, and returns all those exercises. If nothing says which built-in exercises were set,
+    they are the ones that a student has started."""
     from orrery.cli import grades
     from orrery.teaching.exercises.library import built_in_exercises
-    from orrery.teaching.lessons.library import EARLIER_EXAM, built_in, built_in_exams
 
     known = {each.id: each for each in (given.exercises.values() if given is not None else built_in_exercises())}
     for name in names:
         if name not in known:
             raise click.ClickException(f"--exercise {name}: there is no such exercise; choose from {', '.join(known)}.")
-    for file in files:
-        is_built_in = bool(file.exam) and (given is None or given in built_in_exams().values())
-        exams = (*built_in_exams().values(), built_in(EARLIER_EXAM).lesson) if is_built_in else ()
-        lesson = next((each for each in exams if grades.is_from(file, each)), given)
+    lessons = {file: _lesson_of(file, given) for file in files}
+    if given is None and not names:
+        others = (file.hand_in for file in files if file.hand_in is not None and lessons[file] is None)
+        started = {attempt.exercise for hand_in in others for attempt in hand_in.attempts}
+        known = {name: each for name, each in known.items() if name in started}
+    for file, lesson in lessons.items():
         own = (lesson.exercises if lesson is not None else known).values()
         chosen = [each for each in own if not names or each.id in names]
         grades.assign(file, chosen, lesson if lesson is not None and lesson.exam else None)
         if file.exam and lesson is None and not names:
             file.most = None
             file.notes.append(f"from the exam '{file.exam[:100]}': specify its file with --lesson")
-    read = [file for file in files if file.hand_in is not None] or files
-    return {name: each for file in read for name, each in file.exercises.items()}
+    return {name: each for file in files if file.hand_in is not None for name, each in file.exercises.items()}
+
+
+def _lesson_of(file: GradedFile, given: Lesson | None) -> Lesson | None:
+    """Returns the built-in exam that the file is from, unless the lecturer's own lesson is graded."""
+    from orrery.cli.grades import is_from
+    from orrery.teaching.lessons.library import EARLIER_EXAM, built_in, built_in_exams
+
+    is_built_in = bool(file.exam) and (given is None or given in built_in_exams().values())
+    exams = (*built_in_exams().values(), built_in(EARLIER_EXAM).lesson) if is_built_in else ()
+    return next((each for each in exams if is_from(file, each)), given)
 
 
 def _check_is_known(files: Sequence[GradedFile], *, has_names: bool) -> None:
@@ -127,11 +164,17 @@ def _check_is_known(files: Sequence[GradedFile], *, has_names: bool) -> None:
             )
 
 
-def _check_target(option: str, path: Path | None, others: Sequence[str | Path | None]) -> None:
-    if path is not None and not path.parent.is_dir():
-        raise click.ClickException(f"{option} {path}: its folder does not exist.")
-    if path is not None and any(Path(each).absolute() == path.absolute() for each in others if each):
-        raise click.ClickException(f"{option} {path}: the command already uses this file; choose another name.")
+def _output(option: str, path: Path, kind: FileKind, inputs: Sequence[str | Path | None]) -> OutputFile:
+    """If the name after an option is forgotten, the option takes the next word: a hand-in, or another option."""
+    from orrery.cli.grades import read_source
+
+    is_hand_in = path.suffix.lower() == ".json" or (path.is_file() and read_source(str(path)).hand_in is not None)
+    if is_hand_in or str(path).startswith("--"):
+        raise click.ClickException(
+            f"{option} {path}: this looks like {'a hand-in' if is_hand_in else 'an option'}, so nothing was written; "
+            f"put the name of a CSV file after {option}."
+        )
+    return OutputFile(path, kind, inputs, option=option)
 
 
 def _new_file(taken: Path | None) -> Path:

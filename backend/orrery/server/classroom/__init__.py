@@ -11,5 +11,6 @@ preparing       records sections in the background; `section_cache` keeps them o
 recorders       the processes that record them
 live_copy       a live run at the moment of a prepared step
 class_folder    where the lesson's state and the class's people are in the data folder
+hand_in_key     the key that signs exam hand-ins
 students/       exercises, exams and the roster
 """

@@ -18,7 +18,7 @@ from orrery.runner.private_files import make_folder, replace_file
 from orrery.system.files import remove_file
 from orrery.system.locks import LOCK_FILE, FolderLock, lock_folder
 
-PEOPLE, LESSONS = "people.json", "lessons.json"
+CLASSES, PEOPLE, LESSONS = "classes", "people.json", "lessons.json"
 
 
 class ClassFolder:
@@ -28,7 +28,7 @@ class ClassFolder:
     def __init__(
         self, data: Path, port: int, *, is_class: bool, state: Path | None, say: Callable[[str], object]
     ) -> None:
-        self._lock = _own_folder(data / "classes", port)
+        self._lock = _own_folder(data / CLASSES, port)
         if state is not None:
             for name, target in (("class", self.people), ("lessons", self.lessons)):
                 _move(state / f"{name}-{port}.json", target, say)
@@ -50,9 +50,9 @@ class ClassFolder:
         """Continues the latest class. A server without a class leaves the students of a class where they are."""
         own = self._lock.path
         others = [
-            path for path in own.parent.iterdir() if _written_s(path) and (is_class or not (path / PEOPLE).exists())
+            path for path in own.parent.iterdir() if written_s(path) and (is_class or not (path / PEOPLE).exists())
         ]
-        for path in sorted(others, key=lambda each: ((each / PEOPLE).exists(), _written_s(each)), reverse=True):
+        for path in sorted(others, key=lambda each: ((each / PEOPLE).exists(), written_s(each)), reverse=True):
             lock = None
             with suppress(FileNotFoundError):  # another server has taken it meanwhile
                 lock = lock_folder(path)
@@ -63,7 +63,7 @@ class ClassFolder:
                 self._lock = lock.move_folder(own) or _own_folder(own.parent, port)
                 say(
                     f"This server is reusing the votes and students from port {path.name}. To start afresh, use a "
-                    "different --data folder.",
+                    "different --data folder, or stop the server and delete this class with 'orrery class delete'.",
                 )
                 return
 
@@ -79,7 +79,7 @@ def _own_folder(classes: Path, port: int) -> FolderLock:
         path = classes / f"{port}-{next(numbers)}"
 
 
-def _written_s(folder: Path) -> float:
+def written_s(folder: Path) -> float:
     """When a class was last written; 0 if it has neither file."""
     times = [0.0]
     for name in (PEOPLE, LESSONS):
@@ -92,8 +92,8 @@ def _move(source: Path, target: Path, say: Callable[[str], object]) -> None:
     """Moves a file. The original stays under another name, because it may belong to another data folder."""
     if not source.is_file() or target.exists():
         return
-    written_s, kept = source.stat().st_mtime, source.with_suffix(".moved")
+    changed_s, kept = source.stat().st_mtime, source.with_suffix(".moved")
     replace_file(target, source.read_bytes())
-    os.utime(target, (written_s, written_s))  # roles expire by it
+    os.utime(target, (changed_s, changed_s))  # roles expire by it
     source.replace(kept)
     say(f"{source} was moved to {target}. A copy remains in {kept}.")

@@ -114,8 +114,7 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
         """Returns your attempts as a hand-in that `orrery grade` can check."""
         person = person_of(request)
         name = people.listed_name(person) or asked.name
-        made = await hand_ins.make(service, owner_for(person), name, asked.exam)
-        made = made.model_copy(update={"student_id": person.student_id})
+        made = await hand_ins.make(service, owner_for(person), name, asked.exam, person.student_id)
         people.join(person, asked.name)
         text, code = await asyncio.to_thread(lambda: (to_text(made), to_code(made)))
         return HandInReply(text=text, code=code if len(code) <= MAX_LINK else "")

@@ -6,12 +6,13 @@ It has no start, no goals and no results that give points: `resume` takes those 
 from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import dropwhile
-from typing import Literal
+from typing import Any, Literal
 
 from pydantic import ConfigDict, Field, ValidationError
 
 from orrery.kernel import HOUR, SECOND, Input, Kernel, localized
 from orrery.machinery.encoding.documents import DocumentError, read_json
+from orrery.machinery.yaml import ParseError, parse_json
 from orrery.records.base import Model
 from orrery.run.documents import MAX_DEPTH, InputDocument, RunError, first_error, inflated
 from orrery.run.release import release
@@ -45,6 +46,7 @@ class HandIn(Model):
 
     `exam`: its title; "" for practice. `sitting`: 1 for the student's first. `runs_on_s`: what was left of the time
     that clusters run on after the exam's end. `student_id`: as the class list has it; "" without one.
+    `signature`: of a class server, for an exam (see `signatures`).
     """
 
     model_config = ConfigDict(extra="ignore")
@@ -57,6 +59,7 @@ class HandIn(Model):
     sitting: int = Field(0, ge=0, lt=2**31)
     runs_on_s: int = Field(0, ge=0, le=RUNS_ON_S)
     attempts: tuple[HandedAttempt, ...] = Field(max_length=200)
+    signature: str = Field("", max_length=200)
 
 
 def handed_attempt(run: ExerciseRun) -> HandedAttempt:
@@ -87,9 +90,14 @@ def handed_from(
 
 def read_hand_in(text: str) -> HandIn:
     """Reads the text of a file, a link, or its code. Raises RunError."""
+    return parse_hand_in(text)[0]
+
+
+def parse_hand_in(text: str) -> tuple[HandIn, dict[str, object]]:
+    """Returns the hand-in together with its JSON, which is what a signature covers. Raises RunError."""
     try:
-        data = text if "{" in text else inflated("".join(text.rpartition("/")[2].split()))
-        return HandIn.model_validate(read_json(data, max_depth=MAX_DEPTH))
+        document = _json_of(text if "{" in text else inflated("".join(text.rpartition("/")[2].split())))
+        return HandIn.model_validate(document), document
     except RunError:
         reason: str = localized("it is neither JSON nor a complete link", "JSON도, 온전한 링크도 아닙니다")
     except DocumentError as error:
@@ -100,6 +108,14 @@ def read_hand_in(text: str) -> HandIn:
         "this is not a hand-in, or it is damaged: {reason}", "제출 파일이 아니거나 손상되었습니다: {reason}",
         reason=reason,
     ))
+
+
+def _json_of(data: str | bytes) -> Any:
+    """Repairs only a file that is not JSON as it stands: the repair would also change spaces in a student's lines."""
+    try:
+        return parse_json(data.decode() if isinstance(data, bytes) else data, max_depth=MAX_DEPTH)
+    except (ParseError, UnicodeDecodeError):
+        return read_json(data, max_depth=MAX_DEPTH)
 
 
 def resume(run: ExerciseRun, exercise: Exercise, handed: HandedAttempt) -> Iterator[object]:

@@ -4,6 +4,7 @@ import asyncio
 import logging
 import math
 import time
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from pathlib import Path
 
@@ -56,6 +57,7 @@ class ExamClocks:
         self._folder = data / EXAMS
         self._unsaved: dict[str, dict[str, ExamSitting]] = {}  # by student
         self.problem = ""
+        self.on_change: Callable[[str], object] = lambda student: None  # after a student's sittings have changed
 
     def sittings(self, student: str) -> dict[str, ExamSitting]:
         if student in self._unsaved:
@@ -71,8 +73,11 @@ class ExamClocks:
             return {}
         return {exam: one if isinstance(one, ExamSitting) else ExamSitting(end_s=one) for exam, one in found.items()}
 
-    def begun(self) -> set[str]:
-        students = ("" if path == self._path("") else path.stem for path in self._folder.glob("*.json"))
+    def students(self) -> list[str]:
+        """Returns those who have begun an exam."""
+        return ["" if path == self._path("") else path.stem for path in self._folder.glob("*.json")]
+
+    def begun(self, students: Iterable[str]) -> set[str]:
         return {exam for student in students for exam in self.sittings(student)}
 
     def is_sitting(self, student: str) -> bool:
@@ -116,6 +121,7 @@ class ExamClocks:
         if exam in sittings and sittings[exam].left_s:
             closed = sittings[exam].model_copy(update={"end_s": time.time(), "is_closed": True})
             self._unsaved[student] = sittings | {exam: closed}
+            self.on_change(student)
 
     async def save_again(self) -> None:
         try:
@@ -139,6 +145,7 @@ class ExamClocks:
         make_folder(self._folder)
         replace_file(self._path(student), _SITTINGS.dump_json(dict(sittings)))
         self._unsaved.pop(student, None)
+        self.on_change(student)
 
     def _path(self, student: str) -> Path:
         return self._folder / f"{student or 'own'}.json"

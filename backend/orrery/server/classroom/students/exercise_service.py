@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterable
-from contextlib import asynccontextmanager, closing
+from contextlib import asynccontextmanager, closing, suppress
 from functools import cached_property
 from typing import Any
 
@@ -19,6 +19,7 @@ from orrery.server.branches.branch import Branch, BranchOrigin
 from orrery.server.branches.branch_starter import RunCopy
 from orrery.server.branches.connection import RunCallFailed, RunLost
 from orrery.server.branches.run_manager import NotReady, RunManager
+from orrery.server.classroom.hand_in_key import own_key
 from orrery.server.classroom.lesson_service import LessonService
 from orrery.server.classroom.students.attempt_branches import MOST_PLAYING, AttemptBranches, student_in
 from orrery.server.classroom.students.catalogue import ExerciseCatalogue, catalogue_of
@@ -67,10 +68,16 @@ class ExerciseService:
     def exam_files(self) -> ExamFiles:
         return ExamFiles(self._manager.store.root)
 
+    def signing_key(self) -> bytes | None:
+        """Returns the key for exam hand-ins; None without a class, where everybody is a presenter. Raises OSError."""
+        return own_key(self._manager.store.root) if self._lessons.has_class else None
+
     def load(self) -> None:
         """Finds the attempts of earlier servers, and the branches that they have again after a crash."""
+        with suppress(OSError):  # the first hand-in tries again
+            self.signing_key()
         self.attempts.load()
-        begun = {exam: set[str]() for exam in sorted(self.clocks.begun() - set(exam_names()))}
+        begun = {exam: set[str]() for exam in sorted(self.clocks.begun(self.clocks.students()) - set(exam_names()))}
         for key in (each.key for each in self.attempts if each.key.exam in begun):
             begun[key.exam].add(key.exercise)
         self.exam_files.load(begun, self._lessons.library.own_exams())

@@ -9,13 +9,17 @@ from orrery.runner.damage import joined
 from orrery.server.classroom.students.exercise_service import ExerciseService, help_of, in_real_time
 from orrery.server.classroom.students.kept import AttemptKey, attempts_to_hand_in
 from orrery.teaching.exercises.hand_in import HandIn
+from orrery.teaching.exercises.signatures import signed
 from orrery.teaching.lessons.format import in_both
 
 RESUME_S = 900.0  # for one hand-in of a member of a class
 
 
-async def make(service: ExerciseService, student: str, name: str, exam: str) -> HandIn:
-    """Collects a student's practice, or the tasks of an exam after the sitting. Raises OSError and ValueError."""
+async def make(service: ExerciseService, student: str, name: str, exam: str, student_id: str = "") -> HandIn:
+    """Collects a student's practice, or the tasks of an exam after the sitting. Raises OSError and ValueError.
+
+    Only exams are signed. Their attempts always run on this server, while practice may come from a file or a browser.
+    """
     async with service.turn(student):
         if service.clocks.is_running(student, exam):
             raise ValueError(localized(
@@ -35,13 +39,15 @@ async def make(service: ExerciseService, student: str, name: str, exam: str) -> 
         ended = [each for each in own if exam or service.branches.is_stopped(each)]
         attempts = await asyncio.to_thread(attempts_to_hand_in, own, ended)
         if not exam:
-            return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
+            return HandIn(orrery="hand-in/1", name=name, student_id=student_id, attempts=attempts)
         sitting = service.clocks.sitting(student, exam)
         title = in_both(catalogue.as_taken(exam, (each.key.exercise for each in own)).title)
-        return HandIn(
-            orrery="hand-in/1", name=name, exam=title.en or exam, sitting=sitting.number,
+        made = HandIn(
+            orrery="hand-in/1", name=name, student_id=student_id, exam=title.en or exam, sitting=sitting.number,
             runs_on_s=sitting.runs_on_s, attempts=attempts,
         )
+        key = service.signing_key()
+        return made if key is None else await asyncio.to_thread(signed, made, key)
 
 
 async def resume(service: ExerciseService, student: str, hand_in: HandIn) -> None:

@@ -274,13 +274,19 @@ class KeptAttempts:
         self._by_student.setdefault(attempt.key.student, {})[attempt.key] = attempt
 
 
-def _read(folder: RunFolder) -> KeptAttempt | None:
+def read_label(folder: RunFolder) -> AttemptLabel | None:
+    """Reads whose attempt a run is; None if that is lost."""
     path, parse = folder.path / ATTEMPT, AttemptLabel.model_validate_json
     label = None
     with suppress(OSError):
         label = read_intact(path, parse) or read_copy(path, parse)
     if label is None:
         log.warning("%s cannot be read, so this exercise attempt cannot be resumed.", path)
+    return label
+
+
+def _read(folder: RunFolder) -> KeptAttempt | None:
+    if (label := read_label(folder)) is None:
         return None
     attempt = KeptAttempt(label, folder, AttemptProgress())
     with suppress(OSError, ValueError):  # it is written again when the attempt is opened
