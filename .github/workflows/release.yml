@@ -22,13 +22,13 @@ jobs:
       - run: make dist ARGS="--browser google-chrome" # the runner's Chromium has no sandbox
       - name: Take this version's section from the changelog
         run: awk '/^## / { section++; next } section == 1' CHANGELOG.md > notes.md
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: |
             dist/
             notes.md
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/dist/orrery-site
   release:
@@ -37,7 +37,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - run: gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --notes-file notes.md
@@ -55,4 +55,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
