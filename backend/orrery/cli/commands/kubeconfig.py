@@ -1,17 +1,12 @@
 """`orrery kubeconfig`."""
 
-import http.client
 import sys
-import urllib.error
 import urllib.parse
-import urllib.request
 
 import click
 
 from orrery.cli.options import server_option
-
-TIMEOUT_S = 10
-MAX_TEXT = 1 << 20
+from orrery.cli.running_server import Refused, RunningServer
 
 # Printed when `orrery kubeconfig > FILE` fails. Without a server in its file kubectl may ask localhost:8080; with this
 # one it stops before it connects, and names the file that it cannot read.
@@ -44,7 +39,7 @@ def command(host: str, port: int, branch: str) -> None:
     """Print the kubeconfig of the running server, for kubectl, helm and client libraries.
 
     It contains the address of the server's Kubernetes API, its certificate authority and an administrator's token, so
-    keep it secret.
+    keep it secret. If the server is still starting or replaying the branch, the command waits for it.
 
     \b
       orrery kubeconfig > orrery.kubeconfig
@@ -54,7 +49,7 @@ def command(host: str, port: int, branch: str) -> None:
     immediately, because an empty file would make kubectl fall back to localhost:8080.
     """
     try:
-        text = _download(host, port, branch)
+        text = _download(RunningServer(host, port), branch)
     except click.ClickException as error:
         if not sys.stdout.isatty():
             click.echo(FAILED.format(message=error.message), nl=False)
@@ -62,30 +57,29 @@ def command(host: str, port: int, branch: str) -> None:
     click.echo(text, nl=False)
 
 
-def _download(host: str, port: int, branch: str) -> str:
-    address = f"http://{host}:{port}"
-    query = f"?{urllib.parse.urlencode({'branch': branch})}" if branch else ""
+def _download(server: RunningServer, branch: str) -> str:
     try:
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))  # without a proxy
-        with opener.open(f"{address}/api/kubeconfig{query}", timeout=TIMEOUT_S) as response:
-            text: str = response.read(MAX_TEXT).decode()
-    except urllib.error.HTTPError as error:
-        if branch and error.code == 404:
-            raise click.ClickException(f"{address} has no branch '{branch}' that is ready.") from None
-        if error.code == 403:
+        text = _when_ready(server, branch)
+        if not text.startswith("apiVersion: v1"):
+            raise server.not_orrery()
+        if not branch:  # kubectl would be refused until then
+            _when_ready(server, next((each["id"] for each in server.json("/api/branches") if each["clients"]), ""))
+    except Refused as error:
+        if error.status == 403:
             raise click.ClickException(
-                f"{address} is hosting a class: download your branch's kubeconfig from the top of the page."
+                f"{server.address} is hosting a class: download your branch's kubeconfig from the top of the page."
             ) from None
-        raise click.ClickException(
-            f"{address} returned {error.code}: it is not an Orrery server, or it runs a different version."
-        ) from None
-    except (OSError, ValueError, http.client.HTTPException):
-        raise click.ClickException(
-            f"no Orrery server is responding at {address}: start one with 'orrery serve', or specify its port with "
-            "--port."
-        ) from None
-    if not text.startswith("apiVersion: v1"):
-        raise click.ClickException(
-            f"the program at {address} is not an Orrery server: specify the correct port with --port."
-        )
+        raise
     return text
+
+
+def _when_ready(server: RunningServer, branch: str) -> str:
+    """Asks for a branch's kubeconfig. The first request starts the branch if it has no process."""
+    path = f"/api/kubeconfig?{urllib.parse.urlencode({'branch': branch})}"
+    try:
+        return server.text(path)
+    except Refused as error:
+        if error.status != 503 or not branch:
+            raise
+    server.wait_for(branch)
+    return server.text(path)

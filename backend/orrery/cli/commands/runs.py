@@ -1,11 +1,7 @@
 """`orrery runs`."""
 from __future__ import annotations
 
-import http.client
-import json
 import time
-import urllib.error
-import urllib.request
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
@@ -14,13 +10,12 @@ import click
 
 from orrery.cli.data_folder import data_folder
 from orrery.cli.options import data_option, server_option
+from orrery.cli.running_server import RunningServer
 from orrery.kernel.units import SECOND
 
 if TYPE_CHECKING:
     from orrery.records.runs import StoredRun
     from orrery.server.branches.run_store import RunStore
-
-TIMEOUT_S = 30
 
 
 @click.group(invoke_without_command=True)
@@ -72,10 +67,12 @@ def list_(data: Path | None, output: Literal["table", "json"]) -> None:
 def open_(run: str, data: Path | None, host: str, port: int) -> None:
     """Open a run as a branch in the running server. It resumes where it left off."""
     found = _find(_store(data), run)
-    reply = _ask(f"http://{host}:{port}", {"action": "open", "id": found.id})
+    server = RunningServer(host, port)
+    reply = server.json("/api/runs", {"action": "open", "id": found.id})
     _warn_of_damage(found)
-    branch = next((each["branch"] for each in reply["runs"] if each["id"] == found.id), None)
-    click.echo(f"Run {found.id} is branch {branch} at http://{host}:{port}.")
+    branch = next((each["branch"] for each in reply["runs"] if each["id"] == found.id), "")
+    server.wait_for(branch)
+    click.echo(f"Run {found.id} is branch {branch} at {server.address}.")
 
 
 @command.command()
@@ -138,29 +135,3 @@ def _span(now_ns: int) -> str:
     minutes, seconds = divmod(now_ns // SECOND, 60)
     hours, minutes = divmod(minutes, 60)
     return f"{hours}h{minutes:02}m" if hours else f"{minutes}m{seconds:02}s"
-
-
-def _ask(address: str, body: object) -> Any:
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))  # without a proxy
-    request = urllib.request.Request(
-        f"{address}/api/runs", json.dumps(body).encode(), {"content-type": "application/json"}
-    )
-    try:
-        with opener.open(request, timeout=TIMEOUT_S) as response:
-            return json.load(response)
-    except urllib.error.HTTPError as error:
-        raise click.ClickException(f"{address}: {_message(error)}.") from None
-    except (OSError, ValueError, http.client.HTTPException):
-        raise click.ClickException(
-            f"no Orrery server is responding at {address}: start one with 'orrery serve', or specify its port with "
-            "--port."
-        ) from None
-
-
-def _message(error: urllib.error.HTTPError) -> str:
-    """The sentence of a refusal."""
-    try:
-        message = json.load(error)["error"]["message"]
-    except (ValueError, KeyError, TypeError):
-        return f"it returned {error.code}"
-    return str(message["en"] if isinstance(message, dict) else message)
