@@ -25,7 +25,7 @@ VOLUME /var/lib/orrery
 EXPOSE 8000 6443
 # The first start with --in-browser downloads Pyodide and compiles for it.
 HEALTHCHECK --interval=10s --timeout=3s --start-period=180s CMD \
-    ["python", "-c", "from urllib.request import urlopen; urlopen('http://127.0.0.1:8000/healthz', timeout=2)"]
+    ["python", "-P", "-c", "from urllib.request import urlopen; urlopen('http://127.0.0.1:8000/healthz', timeout=2)"]
 ENTRYPOINT ["orrery"]
 # Published ports are usually open to the network: others can only watch, and the log shows your private address.
 CMD ["serve", "--class", "--demo"]

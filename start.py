@@ -51,7 +51,7 @@ def main(arguments: list[str]) -> int:
 
 def has_environment() -> bool:
     """Returns whether .venv has a working Python of the right version."""
-    check = [str(PYTHON), "-c", f"import sys; sys.exit(not sys.version.startswith('{VERSION}.'))"]
+    check = [str(PYTHON), "-P", "-c", f"import sys; sys.exit(not sys.version.startswith('{VERSION}.'))"]
     try:
         return subprocess.call(check, stderr=subprocess.DEVNULL) == 0
     except OSError:
@@ -95,7 +95,7 @@ def install_orrery(pip_install: list[str]) -> None:
 
 def run_module(*arguments: str) -> int:
     """Runs a module in .venv, leaves Ctrl-C to it, and returns its exit code."""
-    command = [str(PYTHON), "-m", *arguments]
+    command = [str(PYTHON), "-P", "-m", *arguments]
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # without bytecode, every start takes seconds longer
     if os.name != "nt":
         os.execv(PYTHON, command)

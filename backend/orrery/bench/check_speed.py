@@ -3,7 +3,6 @@
 import json
 import os
 import subprocess
-import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator
@@ -18,6 +17,7 @@ from orrery.bench.measure import BenchRow
 from orrery.bench.server_processes import memory_mb
 from orrery.machinery.objects import Document
 from orrery.system.processes import tied_child
+from orrery.system.python import python_command
 
 LOOK_S = 1.0
 
@@ -50,7 +50,7 @@ def _cost(objects: Iterable[Document], *options: str) -> CheckCost:
     """Runs `orrery check` on the objects in a new process, and returns what that cost."""
     with tempfile.TemporaryDirectory() as folder, Path(folder, "progress").open("w") as progress:
         (file := Path(folder, "input.json")).write_text(json.dumps([*objects], indent=1))
-        command = [sys.executable, "-m", "orrery.cli", "check", str(file), *options]
+        command = python_command("orrery.cli", "check", str(file), *options)
         before, begun_s, first_s, most_mb = os.times(), time.monotonic(), 0.0, 0.0
         with tied_child(command, stdout=subprocess.DEVNULL, stderr=progress) as process:
             while process.poll() is None:

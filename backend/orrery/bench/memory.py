@@ -4,7 +4,6 @@ Each is simulated as fast as the machine can, in a process of its own.
 """
 
 import json
-import os
 import sys
 from collections.abc import Callable, Iterator
 
@@ -16,6 +15,7 @@ from orrery.records.time import ControlRequest
 from orrery.runner.collector import collect_rarely, return_memory
 from orrery.runner.live_run import LiveRun
 from orrery.system.processes import run_child
+from orrery.system.python import python_command
 
 READS = 10_000
 READS_BEFORE = 30_000  # until the limits of the trace history are reached
@@ -54,10 +54,7 @@ def measure(scale: float, say: Callable[[str], object]) -> Iterator[BenchRow]:
 
 def _in_a_process(what: str, scale: float) -> list[float]:
     """The memory in MB at the beginning, in the middle and at the end."""
-    ran = run_child(
-        [sys.executable, "-m", __name__, what, str(scale)],
-        env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)},
-    )
+    ran = run_child(python_command(__name__, what, str(scale)))
     ran.check_returncode()
     return [int(size_bytes) / 1e6 for size_bytes in json.loads(ran.stdout)]
 

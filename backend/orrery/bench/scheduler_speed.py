@@ -7,7 +7,6 @@ cores. Ours is one Python process, and its seconds are CPU seconds of one core.
 from __future__ import annotations
 
 import json
-import os
 import sys
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
@@ -18,6 +17,7 @@ from orrery.bench.measure import resident_bytes
 from orrery.bench.scheduler_workloads import WORKLOADS, CreateNodes, CreatePods, Workload
 from orrery.runner.collector import collect_rarely
 from orrery.system.processes import run_child
+from orrery.system.python import python_command
 
 LIMIT_S = 60.0  # CPU seconds for each measurement; then the Pods scheduled so far count
 ALL_NODES = 100  # percentageOfNodesToScore: no sampling
@@ -100,10 +100,7 @@ def memory_workload(scale: float) -> Workload:
 
 def memory_bytes(scale: float) -> int:
     """The memory of a separate process that has them all."""
-    ran = run_child(
-        [sys.executable, "-m", __name__, str(scale)],
-        env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)},
-    )
+    ran = run_child(python_command(__name__, str(scale)))
     ran.check_returncode()
     held: int = json.loads(ran.stdout)
     return held

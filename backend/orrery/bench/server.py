@@ -4,7 +4,6 @@ import contextlib
 import json
 import os
 import subprocess
-import sys
 import tempfile
 import time
 import urllib.request
@@ -14,6 +13,7 @@ from typing import Any
 
 from orrery.bench.ports import free_port
 from orrery.system.processes import run_child, tied_child
+from orrery.system.python import python_command
 
 PATIENCE_S = 180.0
 
@@ -65,7 +65,7 @@ class Server:
 def command_s(*arguments: str) -> float:
     """Runs a command of `orrery`, and returns its seconds. Raises OSError if it fails."""
     begun_s = time.monotonic()
-    done = run_child([sys.executable, "-m", "orrery.cli", *arguments])
+    done = run_child(python_command("orrery.cli", *arguments))
     if done.returncode:
         raise OSError(done.stderr.strip().rpartition("\n")[2])
     return time.monotonic() - begun_s
@@ -86,7 +86,7 @@ def server(config: str | None = None, arguments: Sequence[str] = ()) -> Iterator
         printed = Path(folder) / "output"
         with printed.open("wb") as output:
             process = stack.enter_context(tied_child(
-                [sys.executable, "-m", "orrery.cli", "serve", *arguments],
+                python_command("orrery.cli", "serve", *arguments),
                 env={**os.environ, "ORRERY_STATE": folder, "XDG_DATA_HOME": folder}, stdout=output, stderr=output,
             ))
         try:

@@ -6,17 +6,22 @@ used, so that `orrery --help` is quick. `clips/` renders video clips for `orrery
 - A wrong argument or file gives one sentence on stderr that names the place and what to do, and exit code 2. A bug in
   Orrery gives one sentence and exit code 70; ORRERY_TRACEBACK=1 shows the traceback.
 - Results go to stdout and progress to stderr, so that `orrery run … | tail -1` and `orrery kubeconfig > FILE` work.
+- Files are written through `output_files`.
 - Commands contain no simulation of their own: they combine what the layers below offer.
 """
 
 import atexit
 import gc
 import sys
-import warnings
+
+from orrery.system.python import exclude_current_folder
 
 
 def main() -> None:
     """The `orrery` script: runs the command in `sys.argv` and exits with its code."""
+    exclude_current_folder()  # before anything but built-in modules is imported
+    import warnings
+
     from orrery.cli.application import run
     from orrery.runner.collector import collect_rarely
 

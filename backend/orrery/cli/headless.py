@@ -6,7 +6,6 @@ import queue
 import shutil
 import socket
 import subprocess
-import sys
 import tempfile
 import threading
 import time
@@ -22,6 +21,7 @@ from orrery.runner.private_files import write_all
 from orrery.system.browsers import BROWSERS, INSTALL_BROWSER, with_devtools_pipes
 from orrery.system.files import remove_folder
 from orrery.system.processes import family_of, tied_child
+from orrery.system.python import python_command
 
 LONGEST_S = 900.0
 START_S = 60.0
@@ -49,7 +49,7 @@ def own_server(arguments: Sequence[str]) -> Iterator[str]:
     with socket.create_server(("127.0.0.1", 0)) as one, socket.create_server(("127.0.0.1", 0)) as other:
         port, kube_port = one.getsockname()[1], other.getsockname()[1]
     command = [
-        sys.executable, "-m", "orrery.cli", "serve", "--etcd-ports=off", "--checkpoint-memory=0",
+        *python_command("orrery.cli"), "serve", "--etcd-ports=off", "--checkpoint-memory=0",
         f"--port={port}", f"--kube-port={kube_port}", *arguments,
     ]
     with _scratch_folder() as data, started([*command, f"--data={data}"], stdout=subprocess.PIPE) as (server, errors):

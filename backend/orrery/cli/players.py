@@ -7,7 +7,7 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor
 
-from orrery.runner.collector import ignore_ended_clusters
+from orrery.runner.collector import collect_rarely, ignore_ended_clusters
 from orrery.runner.cores import usable_cores
 
 AT_ONCE = 2
@@ -34,6 +34,7 @@ def worker_pool(workers: int) -> ProcessPoolExecutor:
 
 def _start_worker() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)
+    collect_rarely()  # a worker is not a fork of the command, so it inherits no settings
     ignore_ended_clusters()
     threading.Thread(target=_exit_after_command, daemon=True).start()
 

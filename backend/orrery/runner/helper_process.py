@@ -18,6 +18,7 @@ import psutil
 
 from orrery.runner.collector import collect_rarely, ignore_ended_clusters
 from orrery.system.processes import family_of, kill, lower_priority, start_child
+from orrery.system.python import python_command
 
 LOOK_S = 0.5
 NICENESS = 5
@@ -44,7 +45,7 @@ class HelperProcess:
     def _supervise(self, work: bytes) -> None:
         try:
             with start_child(
-                [sys.executable, "-m", __name__], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                python_command(__name__), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                 env=os.environ | {"OPENBLAS_NUM_THREADS": "1"},
             ) as process:
                 threading.Thread(target=self._enforce_limits, args=(process.pid,), daemon=True).start()

@@ -6,6 +6,7 @@
     files        binary files, syncing, and replacing or deleting files that another process has open
     locks        locks that keep two servers out of one folder
     processes    starts, measures and stops processes; `windows_job` ties them to their parent
+    python       starts Python processes that import nothing from the current folder
     limits       limits on a process's CPU time, memory and open files
     console      the arguments and the output of a command; `background_output` copes with a paused terminal
     browsers     opens the user's browser, and finds and connects to Chrome

@@ -1,11 +1,13 @@
 """Connects this process with a Ray cluster."""
 
+import contextlib
 import os
 import socket
 from typing import Any
 
 from orrery.run.release import release
 from orrery.system.features import require_unix
+from orrery.system.python import folder_for_ray
 
 REACHED_WITHIN_S = 5.0
 OLDEST_RAY = (2, 61)  # earlier ones ask for no token unless RAY_AUTH_MODE is set, and before 2.52 never
@@ -28,7 +30,8 @@ def connect(address: str) -> Any:
         raise RemoteError(f"Ray {ray.__version__} is too old and may allow anyone to run programs: {INSTALL_RAY}")
     _check_reachable(address)
     try:
-        ray.init(address=address, configure_logging=False, log_to_driver=False)
+        with contextlib.chdir(folder_for_ray()):
+            ray.init(address=address, configure_logging=False, log_to_driver=False)
     except AuthenticationError:
         raise RemoteError(
             f"the Ray cluster at {address} rejected this user: copy ~/.ray/auth_token from its first machine"

@@ -3,7 +3,6 @@
 
 import hashlib
 import shutil
-import sys
 import tempfile
 from collections.abc import Callable, Sequence
 from importlib.util import find_spec
@@ -12,6 +11,7 @@ from typing import NamedTuple
 
 from orrery.server.classroom.section_cache import cache_folder
 from orrery.system.processes import run_child
+from orrery.system.python import python_command
 
 LOCKS = Path(__file__).parent / "locks"
 # as the Pyodide in the lock file wants them
@@ -81,7 +81,7 @@ def _download(folder: Path) -> None:
     npm = ("ci", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund", "--fetch-retries=1")
     node(_node_and_npm()[1], *npm, failure=f"npm cannot download Pyodide, and {FIRST_BUILD}")
     _output([
-        sys.executable, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-compile", "--no-deps",
+        *python_command("pip"), "install", "--quiet", "--disable-pip-version-check", "--no-compile", "--no-deps",
         "--only-binary=:all:", "--require-hashes", "--retries=1", *WHEELS, f"--target={folder / 'wheels'}",
         "-r", folder / "wheels.txt",
     ], f"pip cannot download the packages for Pyodide, and {FIRST_BUILD}")

@@ -3,7 +3,6 @@
 import asyncio
 import os
 import signal
-import sys
 from collections.abc import AsyncIterator
 from contextlib import suppress
 
@@ -15,6 +14,7 @@ from orrery.records.checks import CheckNews, CheckReportView, CheckRequest
 from orrery.records.texts import localize
 from orrery.runner.contents import reads, returns
 from orrery.system import features
+from orrery.system.python import python_command
 
 JSON_LINES = "application/x-ndjson"
 MOST_AT_ONCE = 2  # a check, and the run for one of its failures
@@ -61,7 +61,7 @@ def add(api: APIRouter, most_bytes: int) -> None:
         process = None
         try:
             process = await asyncio.create_subprocess_exec(
-                sys.executable, "-m", "orrery.runner.check_process", str(most_bytes), stdin=asyncio.subprocess.PIPE,
+                *python_command("orrery.runner.check_process", str(most_bytes)), stdin=asyncio.subprocess.PIPE,
                 stdout=asyncio.subprocess.PIPE, start_new_session=True,
                 env=os.environ | {"OPENBLAS_NUM_THREADS": "1"},  # each thread would reserve a part of that memory
             )
