@@ -64,6 +64,7 @@ class Class:
         self.manager = RunManager(1, cluster_of("small"), store, checkpoint_memory=0)
         shelf = LessonLibrary((lesson, lesson.model_copy(update={"exam": True})))
         lessons = LessonService(self.manager, shelf, ClassroomFile(None), has_class=True)
+        self.state = lessons.file.state
         self.exercises = ExerciseService(self.manager, lessons, in_browsers=True)
         self.browsers = BrowserAttempts(self.manager, self.exercises)
         self.exams = ExamService(self.manager, self.exercises)
@@ -72,9 +73,10 @@ class Class:
     async def begin(self) -> None:
         self.catalogue = await self.exercises.catalogue()
         self.exam = next(iter(self.catalogue.own_exams))
+        self.state.set_open(self.exam, True)
 
     def card(self, student="ann", *, in_exam=False):
-        listed = list_for(self.exercises, self.catalogue, student, has_name=True, has_list=False)
+        listed = list_for(self.exercises, self.catalogue, student, has_name=True)
         card = (listed.exams[0] if in_exam else listed).exercises[0]
         return card.state, card.earned
 

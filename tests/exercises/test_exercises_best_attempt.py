@@ -44,7 +44,7 @@ def test_closing_an_exam_stops_its_clusters_taking_actions_and_keeps_the_points(
     async def work():
         async with a_class(tmp_path) as room:
             key = KEY._replace(exam=room.exam)
-            await room.exams.begin("ann", room.exam, has_list=False)
+            await room.exams.begin("ann", room.exam)
             await room.scale(key, 1)
             await room.exams.close(room.exam, ["ann"])
             body = b'{"namespace": "default", "name": "web", "replicas": 2}'
@@ -60,7 +60,7 @@ def test_undo_keeps_the_points_of_an_exam_until_they_are_outdone(tmp_path):
     async def work():
         async with a_class(tmp_path) as room:
             key = KEY._replace(exam=room.exam)
-            await room.exams.begin("ann", room.exam, has_list=False)
+            await room.exams.begin("ann", room.exam)
             await room.scale(key, 1)
             await room.exercises.undo(key, 0, anywhere)
             assert room.exercises.attempts.get(key).progress.points == 0

@@ -42,7 +42,7 @@ SLOW = read(TEXT).lesson
 async def answer(room, replicas=1, *, in_exam=True):
     key = AttemptKey("ann", "scale", room.exam * in_exam)
     if in_exam:
-        await room.exams.begin("ann", room.exam, has_list=False)
+        await room.exams.begin("ann", room.exam)
     branch = await room.exercises.open(key, anywhere)
     body = json.dumps({"namespace": "default", "name": "web", "replicas": replicas}).encode()
     assert (await branch.connection.request("POST", "/scale", body=body)).status == 200
@@ -57,7 +57,7 @@ async def graded(room, exam):
 
 
 def sitting(room):
-    (row,) = exam_rosters(room.exercises, room.catalogue, {"ann": ListedStudent("", "ann")}, has_list=False)[0].rows
+    (row,) = exam_rosters(room.exercises, room.catalogue, {"ann": ListedStudent("", "ann")})[0].rows
     return row.earned, row.check
 
 

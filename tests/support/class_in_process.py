@@ -60,9 +60,9 @@ class Device(TestClient):
 
 
 class ClassInProcess:
-    """A second one with the same folder is the server after a crash."""
+    """A second one with the same folder is the server after a crash. `opens_exam`: unless it was closed before."""
 
-    def __init__(self, folder: Path, exam: Lesson = EXAM) -> None:
+    def __init__(self, folder: Path, exam: Lesson = EXAM, *, opens_exam: bool = True) -> None:
         secrets: list[str] = []
         self.manager = manager = RunManager(7, default_config(), RunStore(folder))
         self.people = People(is_class=True, on_secret=secrets.append, file=folder / "people.json")
@@ -71,6 +71,8 @@ class ClassInProcess:
         state = self.lessons.file.state
         state.teaching = state.teaching or Teaching(id="week", lesson=LESSON, alone=False, at=0)
         self.exam = next(iter(self.lessons.library.own()))
+        if opens_exam and exam.exam:
+            state.open_exams.setdefault(self.exam, True)
         self.exercises = ExerciseService(manager, self.lessons)
         self.exercises.prepared.expect = self.exercises.prepared.expect_any = lambda *_, **__: None  # no clusters
         self.exercises.load()

@@ -137,10 +137,12 @@ def test_an_exam_stays_the_same_in_a_release_that_changes_its_built_in_task(room
     assert [(each["id"], len(each["rows"])) for each in later.presenter.ask("class")["exams"]] == [
         (room.exam, 1), ("exam", 0),
     ]
+    later.presenter.do("class/exam", exam=room.exam, is_open=True).raise_for_status()
     assert "only once" in later.begin_exam(later.device(student.cookies), room.exam).text
 
 
 def test_a_code_is_the_same_student_on_every_device(room, tmp_path):
+    set_open(room, False)
     hana, _ = room.load_list()
     laptop = room.device(code=hana)
     assert "not open" in room.begin_exam(laptop).text

@@ -46,6 +46,7 @@ def tell_addresses(options: ServerOptions, etcd_members: int) -> None:
     if options.is_class and options.worker is None:
         remedy = "add --in-browser" if features.IS_UNIX else "use --in-browser in WSL with mirrored networking"
         click.echo(f"Students' clusters run on this machine. For a large class, {remedy}.", err=True)
+    _tell_lessons(options)
     if options.is_class:
         click.echo("For kubectl: download your branch's kubeconfig from the top of the page.", err=True)
     else:
@@ -54,6 +55,18 @@ def tell_addresses(options: ServerOptions, etcd_members: int) -> None:
         at = HostNames(options.etcd_host).for_clients("localhost")
         where = ",".join(f"{at}:{port}" for port in options.etcd_ports[:etcd_members])
         click.echo(f"For etcdctl: 'etcdctl --endpoints {where} get / --prefix --keys-only'.", err=True)
+
+
+def _tell_lessons(options: ServerOptions) -> None:
+    """Prints what students do not get yet, and which tasks of an exam are public."""
+    from orrery.teaching.exercises.publishing import public_tasks_warning
+    from orrery.teaching.lessons.format import in_both
+
+    for lesson in options.lessons:
+        if warning := public_tasks_warning(lesson):
+            click.echo(f"{in_both(lesson.title).en}: {warning}", err=True)
+    if options.is_class and any(lesson.exam for lesson in options.lessons):
+        click.echo("Students can start your exam once you open it in the presenter window (press W).", err=True)
 
 
 def tell_presenter(options: ServerOptions, secret: str) -> str:

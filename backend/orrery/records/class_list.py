@@ -31,6 +31,7 @@ class ExamRoster(Model):
     is_open: bool
     points: int
     rows: tuple[SittingRow, ...]
+    warning: Words | None = None    # its tasks have public solutions
 
 
 class ClassView(Model):

@@ -29,11 +29,13 @@ class LessonView(Model):
     exercise: str = ""          # its id, if the lesson is one exercise
     course: bool = False
     exam: bool = False
+    warning: Words | None = None    # for the lecturer who has added it
 
 
 class LessonList(Model):
     lessons: tuple[LessonView, ...]
     has_votes: bool             # GET /api/lesson/votes.csv has rows
+    releases: dict[str, bool] = {}  # for the presenter of a class: which of their own lessons students may study
 
 
 class OptionView(Model):
@@ -130,10 +132,10 @@ class LessonState(Model):
 
 class LessonRequest(Model):
     """POST /api/lesson. `number` is a part (start, part), an option (branch), a row (try, look, guess), or one of the
-    part's detours (detour without `id`)."""
+    part's detours (detour without `id`). release and withdraw decide whether students may study the lesson `id`."""
     action: Literal[
         "start", "end", "next", "previous", "restart", "part", "leave", "return", "detour", "boot", "again", "reset",
-        "hands", "branch", "try", "look", "guess", "seek",
+        "hands", "branch", "try", "look", "guess", "seek", "release", "withdraw",
     ]
     id: str = Field(default="", max_length=100)         # of a lesson, or of a detour's scene
     number: int = Field(default=0, ge=0, le=100)

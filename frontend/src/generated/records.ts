@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 3e3d8051fc5ded4a7d0da1b5014c2a22bf42f96acc261b08c9b633ba063d1344
+// schema sha256 553ecb0d929becd2b2a16662de2c6fdcbda69fe327fd7df7408f9e3f2c5dc887
 
 export type Records = unknown;
 export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList;
@@ -3814,6 +3814,10 @@ export interface ExamRoster {
   points: number;
   rows: SittingRow[];
   title: Words;
+  /**
+   * @default null
+   */
+  warning: Words | null;
 }
 /**
  * A student's last sitting of an exam. `student`: the number in the roster; 0 before the first task.
@@ -4633,6 +4637,12 @@ export interface LessonFileRequest {
 export interface LessonList {
   has_votes: boolean;
   lessons: LessonView[];
+  /**
+   * @default {}
+   */
+  releases: {
+    [k: string]: boolean;
+  };
 }
 /**
  * GET /api/lessons
@@ -4660,6 +4670,10 @@ export interface LessonView {
   steps: number;
   text: Words;
   title: Words;
+  /**
+   * @default null
+   */
+  warning: Words | null;
 }
 export interface PartView {
   first: number;
@@ -4676,7 +4690,7 @@ export interface PartView {
 }
 /**
  * POST /api/lesson. `number` is a part (start, part), an option (branch), a row (try, look, guess), or one of the
- * part's detours (detour without `id`).
+ * part's detours (detour without `id`). release and withdraw decide whether students may study the lesson `id`.
  */
 export interface LessonRequest {
   action:
@@ -4697,7 +4711,9 @@ export interface LessonRequest {
     | "try"
     | "look"
     | "guess"
-    | "seek";
+    | "seek"
+    | "release"
+    | "withdraw";
   /**
    * @default false
    */

@@ -34,7 +34,7 @@
   async function picked(): Promise<void> {
     const file = picker.files?.[0];
     if (!file) return;
-    const text = await readTextFile(file, { orWestern: true }).catch(() => undefined);
+    const text = await readTextFile(file).catch(() => undefined);
     const say = (sentence: string) => (wrong = `${file.name}: ${sentence}`);
     const before = students;
     picker.value = '';
@@ -62,6 +62,7 @@
       <span class="grow nowrap {exam.is_open ? 'text-ok' : 'muted'}">{t(exam.is_open ? 'class.isOpen' : 'class.isClosed')}</span>
       <button class="button" aria-label="{t(exam.is_open ? 'class.close' : 'class.open')}: {localize(exam.title)}" data-testid="exam-toggle" onclick={() => toggle(exam)}>{t(exam.is_open ? 'class.close' : 'class.open')}</button>
     </div>
+    {#if exam.warning}<p class="notice brass break-anywhere" data-testid="exam-warning">{localize(exam.warning)}</p>{/if}
     {#if exam.rows.length > 0}
       {const open = $derived(exam.rows.filter(({ check }) => check).length)}
       <details>

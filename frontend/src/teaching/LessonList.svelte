@@ -21,6 +21,10 @@
   const handout = async (lesson: LessonView) => attempt((await import('./handout')).saveHandout(lesson));
   const saveAsPage = async (lesson: LessonView) => (await attempt(import('./saved/making')))?.saveLesson(lesson);
 
+  async function release(id: string, isReleased: boolean): Promise<void> {
+    if (await attempt(api.lesson({ action: isReleased ? 'release' : 'withdraw', id }))) await loader.ask(Date.now(), api.lessons, true);
+  }
+
   function picked(): void {
     if (picker.files?.[0]) void openLessonFile(picker.files[0]);
     picker.value = '';
@@ -38,10 +42,17 @@
 {:else if !loader.value}<p class="aligned gap-12 muted pad-4-0" role="status" data-testid="lessons-loading"><progress aria-hidden="true"></progress>{t('teach.loading')}</p>{/if}
 <ul class="grid gap-16 tiles" data-testid="lessons">
   {#each loader.value?.lessons ?? [] as lesson (lesson.id)}
+    {const isReleased = $derived(loader.value?.releases[lesson.id])}
     <li class="card column gap-8" data-testid="lesson-{lesson.id}">
       <h4 class="text-18">{localize(lesson.title)}</h4>
       <p class="muted grow leading-wide">{localize(lesson.text)}</p>
       <p class="muted">{t('teach.length', { minutes: Math.round(lesson.parts.reduce((sum, { minutes }) => sum + minutes, 0)), count: lesson.questions })}</p>
+      {#if isReleased !== undefined}
+        <p class="aligned wrapping gap-8">
+          <span class="grow {isReleased ? 'text-ok' : 'text-brass'}">{t(isReleased ? 'teach.isReleased' : 'teach.isPrivate')}</span>
+          <button class="button small" data-testid="release-{lesson.id}" onclick={() => release(lesson.id, !isReleased)}>{t(isReleased ? 'teach.withdraw' : 'teach.release')}</button>
+        </p>
+      {/if}
       <select class="w-full" aria-label={t('teach.firstPart')} onchange={(event) => (parts[lesson.id] = event.currentTarget.selectedIndex)}>
         {#each lesson.parts as part, index (index)}<option>{t('teach.from', { number: index + 1, title: localize(part.title) })}</option>{/each}
       </select>

@@ -89,6 +89,7 @@ export async function addLesson(text: string, name: string): Promise<void> {
   if (!added) return;
   if (added.exercise && !added.exam && !added.course) return (await import('../views/exercises/attempts.svelte')).attempts.showAnew(added.exercise);
   toasts.say(t('teach.added', { title: localize(added.title) }));
+  if (added.warning) toasts.watch(localize(added.warning));
   route.set({ view: added.course ? 'course' : added.exam ? 'exercises' : 'scenes', part: added.exam || added.course ? added.id : '', choice: null });
 }
 

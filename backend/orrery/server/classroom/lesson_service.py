@@ -19,6 +19,7 @@ from orrery.server.classroom import position
 from orrery.server.classroom.library import LessonLibrary
 from orrery.server.classroom.live_copy import OF_A_LESSON, LiveCopy, close_soon
 from orrery.server.classroom.preparing import Preparer
+from orrery.server.classroom.releases import NOT_RELEASED, LessonReleases
 from orrery.server.classroom.section_cache import SectionCache
 from orrery.server.classroom.teaching import ClassroomFile, Teaching
 from orrery.teaching.lessons.outline import Section, file_section, scene_section
@@ -42,6 +43,7 @@ class LessonService:
     ) -> None:
         self.library, self.file, self.has_class = library, file, has_class
         self.preparer = Preparer(manager, cache or SectionCache())
+        self.releases = LessonReleases(library, file.state, has_class=has_class)
         self.on_change: Callable[[bool], object] = lambda is_for_all: None
         self.copy_id = ""
         self._manager = manager
@@ -83,6 +85,10 @@ class LessonService:
 
     async def command(self, asked: LessonRequest | position.Vote) -> None:
         """Applies a command, and returns when its result is saved. Raises ValueError."""
+        if isinstance(asked, LessonRequest) and asked.action in ("release", "withdraw"):
+            self.releases.set_released(asked.id, asked.action == "release")
+            await self.save()
+            return
         command: position.Command = asked
         if isinstance(asked, LessonRequest) and asked.action == "start":
             teaching = Teaching(id=asked.id, lesson=self.library.find(asked.id), alone=asked.alone, at=0)
@@ -96,11 +102,18 @@ class LessonService:
     def check_shown(self, key: str, step: int) -> None:
         """Checks that the class may see this step already. Raises Refusal."""
         teaching = self.teaching
-        if teaching is None or key == self.preparer.key_of(teaching.shown[0]) and step <= teaching.shown[1]:
-            return
-        places = [at for at, own in enumerate(self._keys_of(teaching)) if own == key]
-        if places and all(teaching.withholds(at, step) for at in places):
-            raise Refusal(403, WITHHELD, "role")
+        if teaching is not None:
+            if key == self.preparer.key_of(teaching.shown[0]) and step <= teaching.shown[1]:
+                return
+            places = [at for at, own in enumerate(self._keys_of(teaching)) if own == key]
+            if places and all(teaching.withholds(at, step) for at in places):
+                raise Refusal(403, WITHHELD, "role")
+        if self.is_private(key):
+            raise Refusal(403, NOT_RELEASED, "role")
+
+    def is_private(self, key: str) -> bool:
+        """Whether a section belongs to a lesson that is neither released nor being taught."""
+        return self.releases.withholds_section(key, self._manager.seed)
 
     def _keys_of(self, teaching: Teaching) -> list[str]:
         """The keys of all its sections. They change with the seed."""
@@ -124,6 +137,7 @@ class LessonService:
             if isinstance(effect, position.Show):
                 self._cancel("wait", "live")
                 self.copy_id = ""
+                self.releases.note_position()
         is_asked = self.teaching is not None and self.teaching.caption.kind == "question"  # also between two rounds
         self._manager.set_voting(self.has_class and is_asked)
         self.on_change(not isinstance(command, position.Vote))

@@ -10,14 +10,12 @@ from orrery.teaching.lessons.format import Lesson
 from orrery.teaching.lessons.library import BUILT_IN, COURSE, built_in, exam_names
 from orrery.teaching.lessons.outline import SCENE_PREFIX, scene_lesson
 
-MOST_OPENED = 20  # the oldest one makes room
-
 
 class LessonLibrary:
-    """The lessons of a server, by their ids."""
+    """The lessons of a server, by their ids. `ids`: those of the `given` lessons, if parts of them were left out."""
 
-    def __init__(self, given: Sequence[Lesson] = ()) -> None:
-        self._given = {id_of(lesson): lesson for lesson in given}
+    def __init__(self, given: Sequence[Lesson] = (), ids: Sequence[str] = ()) -> None:
+        self._given = dict(zip(ids or map(id_of, given), given, strict=True))
         self._opened: dict[str, Lesson] = {}
 
     def all(self) -> dict[str, Lesson]:
@@ -53,7 +51,7 @@ class LessonLibrary:
     def add(self, lesson: Lesson) -> str:
         """Adds a lesson, and returns its id. It replaces an earlier version with the same title."""
         others = [(key, each) for key, each in self._opened.items() if each.title != lesson.title]
-        self._opened = dict([*others, (id_of(lesson), lesson)][-MOST_OPENED:])
+        self._opened = dict([*others, (id_of(lesson), lesson)])
         return id_of(lesson)
 
 

@@ -21,9 +21,6 @@ from orrery.teaching.lessons.outline import Caption, Outline, Section
 
 log = logging.getLogger("orrery.server.classroom")
 
-ROWS_KEPT = 5_000  # of the votes of earlier lessons
-EXAMS_KEPT = 1_000  # that were opened or closed
-
 
 class TableAnswers(BaseModel):
     """A table's guesses and results, by row. The class's `guesses` are by column."""
@@ -149,23 +146,23 @@ class Teaching(BaseModel):
 
 class ClassroomState(BaseModel):
     """What a class keeps. `earlier`: the votes of earlier lessons. `voter_key`: signs voters. `open_exams`: what the
-    presenter has decided, by the exam's id."""
+    presenter has decided, by the exam's id. `released`: the ids of the lecturer's lessons that students may study."""
 
     orrery: Literal["classroom/1"] = "classroom/1"
     teaching: Teaching | None = None
     earlier: list[ResultRow] = []
     voter_key: str = Field(default_factory=secrets.token_hex)
     open_exams: dict[str, bool] = {}
+    released: list[str] = []
 
     def set_open(self, exam: str, is_open: bool) -> None:
-        self.open_exams.pop(exam, None)
-        self.open_exams = dict([*self.open_exams.items(), (exam, is_open)][-EXAMS_KEPT:])
+        self.open_exams[exam] = is_open
 
     def rows(self) -> list[ResultRow]:
         return [*self.earlier, *(self.teaching.rows() if self.teaching is not None else ())]
 
     def end_lesson(self) -> None:
-        self.earlier, self.teaching = self.rows()[-ROWS_KEPT:], None
+        self.earlier, self.teaching = self.rows(), None
 
 
 class ClassroomFile:

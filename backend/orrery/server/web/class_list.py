@@ -39,7 +39,7 @@ def add(api: APIRouter, lessons: LessonService, exercises: ExerciseService, exam
                 ListedStudentView(student_id=one.student_id, name=one.name, code=one.code, has_entered=one in entered)
                 for one in people.listed.values()
             ),
-            exams=exam_rosters(exercises, catalogue, people.students(), has_list=bool(people.listed)),
+            exams=exam_rosters(exercises, catalogue, people.students()),
             problem=words(localized(
                 "The latest changes are not saved: {problem}. They will be saved as soon as the server can write to "
                 "its disk.",

@@ -48,8 +48,9 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
         """Lists the exercises and exams, with your progress."""
         service.prepared.expect_any()
         person = person_of(request)
-        has_name, has_list = bool(person.name or person.student_id), bool(people.listed)
-        return list_for(service, await service.catalogue(), owner_for(person), has_name=has_name, has_list=has_list)
+        student, has_name = owner_for(person), bool(person.name or person.student_id)
+        catalogue = await service.catalogue_for(student)
+        return list_for(service, catalogue, student, has_name=has_name, needs_code=people.needs_code(person))
 
     @api.post("/exercise")
     async def exercise(asked: ExerciseRequest, request: Request, branch: str = "") -> ExerciseReply:
@@ -72,7 +73,7 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
         if asked.action == "begin-exam" or not asked.exam:  # an exam that was begun before the class list goes on
             people.check_code(person)
         if asked.action == "begin-exam":
-            await exams.begin(student, asked.exam, has_list=bool(people.listed))
+            await exams.begin(student, asked.exam)
             people.enrol(person)
             return ExerciseReply(branch="")
         if asked.action == "end-exam":

@@ -32,7 +32,7 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService, viewers: Vi
 
     @api.post("/lesson")
     async def command(asked: LessonRequest) -> LessonState:
-        """Starts or ends a lesson, or moves within it."""
+        """Starts, ends, releases or withdraws a lesson, or moves within it."""
         await lessons.command(asked)
         return news.for_programs(True)
 

@@ -9,15 +9,18 @@ from orrery.kernel import localized
 from orrery.records.lessons import LessonFileRequest, LessonList, LessonView
 from orrery.records.prepared import BootRequest, CopyRequest, Preparation, PrepareRequest
 from orrery.records.saved import LessonScript, ScriptSection
+from orrery.records.texts import words
 from orrery.run.documents import read_run
 from orrery.runner.contents import returns
 from orrery.runner.refusals import Refusal
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.classroom.lesson_service import LessonService
 from orrery.server.classroom.live_copy import LiveCopy, close_oldest
+from orrery.server.classroom.releases import NOT_RELEASED
 from orrery.server.classroom.script import lesson_view, script_of, section_view
 from orrery.server.web.access.people import ClassRole, person_of
 from orrery.server.web.reading import read_in_thread
+from orrery.teaching.exercises.publishing import public_tasks_warning, without_notes
 from orrery.teaching.lessons.outline import Outline, file_section
 from orrery.teaching.lessons.reading import read
 
@@ -33,29 +36,36 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
     copies: dict[str, LiveCopy] = {}
 
     @api.get("/lessons")
-    async def listed() -> LessonList:
-        """Lists the lessons that the server can teach."""
+    async def listed(request: Request) -> LessonList:
+        """Lists the lessons that the server can teach. Students get the lecturer's own once they are released."""
         preparer.recorders.expect(manager.seed)
         found = await asyncio.to_thread(lessons.library.all)
-        views = tuple(lesson_view(name, Outline(lesson)) for name, lesson in found.items())
-        return LessonList(lessons=views, has_votes=bool(lessons.file.state.rows()))
+        hidden = lessons.releases.withheld() if _is_student(request) else set()
+        releases = {} if _is_student(request) else lessons.releases.all()
+        views = tuple(lesson_view(name, Outline(lesson)) for name, lesson in found.items() if name not in hidden)
+        return LessonList(lessons=views, has_votes=bool(lessons.file.state.rows()), releases=releases)
 
     @api.post("/lessons")
     async def add_lesson(asked: LessonFileRequest) -> LessonView:
         """Adds a lesson to the list, from the text of its file."""
         lesson = (await asyncio.to_thread(read, asked.text)).lesson
-        return lesson_view(lessons.library.add(lesson), Outline(lesson))
+        view, warning = lesson_view(lessons.library.add(lesson), Outline(lesson)), public_tasks_warning(lesson)
+        return view.model_copy(update={"warning": words(warning)}) if warning else view
 
     @api.get("/lesson/script")
     async def script(id: str, request: Request) -> LessonScript:
-        """Returns a lesson's steps, sections and questions.
+        """Returns a lesson's steps, sections and questions. Students get no notes if it has explanations.
 
         `id`: The lesson's id, from GET /api/lessons.
-        403: Students cannot read a lesson with answers while it is being taught.
+        403: Students cannot read a lesson before it is released, nor one with answers while it is being taught.
         """
         lesson, teaching = await asyncio.to_thread(lessons.library.find, id), lessons.teaching
-        if _is_student(request) and teaching is not None and teaching.id == id and teaching.outline.has_answers:
-            raise Refusal(403, BEING_TAUGHT, "role")
+        if _is_student(request):
+            if teaching is not None and teaching.id == id and teaching.outline.has_answers:
+                raise Refusal(403, BEING_TAUGHT, "role")
+            if id in lessons.releases.withheld():
+                raise Refusal(403, NOT_RELEASED, "role")
+            lesson = without_notes(lesson)
         return script_of(id, lesson, preparer.key_of)
 
     @api.post("/lesson/prepare")
@@ -77,7 +87,7 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
 
         `key`: The section's key, from GET /api/lesson/script.
         `name`: The step's number in its section. Add "-details" for the answers that the page needs about it.
-        403: The class has not reached this step yet.
+        403: The class has not reached this step yet, or its lesson has not been released.
         404: The key is unknown.
         """
         if _is_student(request):
@@ -98,6 +108,8 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
         copies[asked.holder] = own
         close_oldest(copies, MOST_COPIES)
         branch = await own.move_to(asked.key, run.until(asked.t_ns))
+        if branch is not None:
+            branch.exercise.is_private = lessons.is_private(asked.key)
         return branch.id if branch is not None else ""
 
 

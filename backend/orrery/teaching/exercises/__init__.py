@@ -20,7 +20,9 @@ chapter_damage   finds out whether a chapter can still be finished; `damage_watc
 checking         proves that solutions pass, and that waiting and cheats do not; `chapter_checking` plays a chapter
 typist           types for these two, as a student does
 hand_in          a student's attempts as a file, and how they are repeated
+signatures       signs exam hand-ins, and checks their signatures
 grading          the points of a hand-in
 doubts           where the replay of a hand-in may have left what the student saw
+publishing       what students get of a lecturer's file
 library          the exercises that come with Orrery
 """

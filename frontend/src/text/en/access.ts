@@ -57,6 +57,8 @@ export const access = {
     '{name} will be signed out on all devices, and the old code will stop working. Their work is kept.',
   'class.points': 'Save the points (CSV)',
   'class.exams': 'Exams',
+  'class.opensWhere': 'You open and close exams for students in the presenter window. Your own exams start closed.',
+  'class.manageExams': 'Manage exams',
   'class.isOpen': 'open',
   'class.isClosed': 'closed',
   'class.open': 'Open the exam',

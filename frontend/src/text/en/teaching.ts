@@ -3,6 +3,10 @@ export const teaching = {
   'teach.loading': 'Loading lessons…',
   'teach.teach': 'Teach',
   'teach.alone': 'Study alone',
+  'teach.isPrivate': 'Private until you have taught it to the end',
+  'teach.isReleased': 'Students can study it',
+  'teach.release': 'Release now',
+  'teach.withdraw': 'Make private',
   'teach.handout': 'Handout',
   'teach.length': '{minutes} minutes · {count} {count|question|questions}',
   'teach.firstPart': 'Starting point',
@@ -11,8 +15,7 @@ export const teaching = {
   'teach.added': 'The lesson “{title}” was added to the top of the list.',
   'teach.manifest':
     '{name} is a manifest, but you do not have permission to change this cluster. Make a branch and drop the file there.',
-  'teach.unreadable':
-    '{name} is not a lesson file. It must be YAML, encoded in UTF-8, UTF-16 or CP949, and no larger than 1 MiB.',
+  'teach.unreadable': '{name} is not a lesson file. It must be YAML text, no larger than 1 MiB.',
   'teach.next': 'Next',
   'teach.previous': 'Back',
   'teach.restart': 'Restart this part',

@@ -49,6 +49,8 @@ export const access = {
   'class.newCodeAsk': '{name}: 기존 코드는 쓸 수 없게 되고 모든 기기에서 로그아웃됩니다. 기록은 유지됩니다.',
   'class.points': '점수 저장(CSV)',
   'class.exams': '시험',
+  'class.opensWhere': '학생이 치를 시험은 발표자 창에서 열고 닫습니다. 직접 만든 시험은 처음에 닫혀 있습니다.',
+  'class.manageExams': '시험 관리',
   'class.isOpen': '응시 가능',
   'class.isClosed': '응시 불가',
   'class.open': '시험 열기',

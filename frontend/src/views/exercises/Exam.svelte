@@ -62,7 +62,7 @@
     </p>
   </section>
 {:else}
-  <p class="leading-wide text-18">{t('exam.facts', { count: exam.task_count || exam.exercises.length, minutes: exam.minutes })}. {t('exam.rules')}{#if exam.pass_mark}{' '}{t('exam.mark', { mark: exam.pass_mark })}{/if}{#if exam.has_one_sitting}{' '}<b>{t('exam.once')}</b>{/if}</p>
+  <p class="leading-wide text-18">{t('exam.facts', { count: exam.task_count, minutes: exam.minutes })}. {t('exam.rules')}{#if exam.pass_mark}{' '}{t('exam.mark', { mark: exam.pass_mark })}{/if}{#if exam.has_one_sitting}{' '}<b>{t('exam.once')}</b>{/if}</p>
   {#if exam.left_s}<Cards cards={exam.exercises} />
   {:else if waits}<p class="notice brass" role="status" data-testid="exam-not-open">{t('exam.notOpen')}</p>
   {:else}<p><button class="button primary" data-testid="exam-begin" onclick={() => change('begin-exam')}>{t('exam.begin')}</button></p>{/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
+  import { access } from '../../state/access.svelte';
   import { route } from '../../state/route.svelte';
   import { settings } from '../../settings/settings.svelte';
   import { teaching } from '../../actions/teaching.svelte';
@@ -55,6 +56,9 @@
     {#if exam}
       <p><a class="link touch inline-aligned" href="#/exercises">{t('exercise.all')}</a></p>
       <Exam {exam} />
+      {#if access.view.is_class && access.may('present')}
+        <p class="notice aligned wrapping gap-12"><span class="grow">{t('class.opensWhere')}</span><button class="button no-phone" data-testid="manage-exams" onclick={() => teaching.openDesk()}><Icon name="projector" size={1.1} />{t('class.manageExams')}</button></p>
+      {/if}
       <StudentIdentity />
     {:else if level}
       <p><a class="link touch inline-aligned" href="#/exercises">{t('exercise.all')}</a></p>
@@ -84,7 +88,7 @@
         <section class={['card aligned wrapping gap-16', { running: each.left_s }]}>
           <div class="grow">
             <h3>{localize(each.title)}</h3>
-            <p class="muted">{t('exam.facts', { count: each.exercises.length, minutes: each.minutes })}</p>
+            <p class="muted">{t('exam.facts', { count: each.task_count, minutes: each.minutes })}</p>
           </div>
           {#if each.left_s}<ExamClock exam={each} />{/if}
           <a class="button" href="#/exercises/{each.id}" data-testid="exam-{each.id}">{t(each.left_s ? 'exercise.continue' : each.left_s === 0 ? 'exam.showResult' : 'exam.open')}</a>

@@ -35,7 +35,7 @@ class BrowserAttempts:
         self._shown: Branch | None = None
 
     async def task(self, key: AttemptKey, holder: str) -> BrowserTask:
-        exercise = (await self._service.catalogue()).exercise(key.exercise)
+        exercise = await self._service.exercise_for(key)
         text = exercise.model_dump_json(by_alias=True, exclude_defaults=True, exclude={"solutions", "cheats"})
         async with self._service.turn(key.student):
             self._service.attempts.check_room(key)
@@ -58,7 +58,7 @@ class BrowserAttempts:
                 "all attempts in a report must belong to the same exercise",
                 "보고에는 같은 실습의 시도만 담을 수 있습니다.",
             ), "report")
-        exercise = (await self._service.catalogue()).exercise(handed.exercise)
+        exercise = await self._service.exercise_for(AttemptKey(student, handed.exercise))
         progress, key = _within(exercise, claimed), AttemptKey(student, exercise.id)
         async with self._service.turn(student):
             attempt = self._service.attempts.get(key)

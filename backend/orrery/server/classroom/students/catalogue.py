@@ -1,6 +1,6 @@
 """The exercises and exams that can be opened: the built-in ones, and those in the library's lessons."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from orrery.kernel import localized
@@ -16,7 +16,7 @@ from orrery.teaching.lessons.library import EARLIER_EXAM, built_in, built_in_exa
 class ExerciseCatalogue(NamedTuple):
     """Exercises and exams by their ids. `own_exams`: those that are not built in. `open_exams`: what the presenter has
     decided. `earlier_exams`: those that were begun from a file which the server no longer has. `courses`: their
-    chapters are among the exercises."""
+    chapters are among the exercises. `withheld`: the exercises of lessons that the class has not reached."""
 
     exercises: dict[str, Exercise]
     exams: dict[str, Lesson]
@@ -24,6 +24,17 @@ class ExerciseCatalogue(NamedTuple):
     open_exams: Mapping[str, bool] = {}
     earlier_exams: frozenset[str] = frozenset()
     courses: Mapping[str, Lesson] = {}
+    withheld: frozenset[str] = frozenset()
+
+    def for_student(self, has_begun: Callable[[str], object]) -> ExerciseCatalogue:
+        """Leaves out the withheld exercises that a student has not begun."""
+        return self._replace(exercises={
+            name: each for name, each in self.exercises.items() if name not in self.withheld or has_begun(name)
+        })
+
+    def is_private(self, exercise: str, exam: str = "") -> bool:
+        """Whether the whole class must not see a task. An exam's tasks are private until it was held and closed."""
+        return exam in self.own_exams and self.open_exams.get(exam, True) if exam else exercise in self.withheld
 
     @property
     def chapters(self) -> dict[str, Exercise]:
@@ -36,10 +47,9 @@ class ExerciseCatalogue(NamedTuple):
         is_earlier = exam not in self.own_exams and not {each.id for each in lesson.exercises.values()} >= set(tasks)
         return built_in(EARLIER_EXAM).lesson if is_earlier else lesson
 
-    def is_open(self, exam: str, *, has_list: bool) -> bool:
-        """Whether students may begin an exam. With a class list, the lecturer's own ones must be opened first."""
-        waits = has_list and exam in self.own_exams
-        return exam not in self.earlier_exams and self.open_exams.get(exam, not waits)
+    def is_open(self, exam: str) -> bool:
+        """Whether students may begin an exam. The lecturer's own ones must be opened first."""
+        return exam not in self.earlier_exams and self.open_exams.get(exam, exam not in self.own_exams)
 
     def has_one_sitting(self, student: str, exam: str) -> bool:
         """Whether an exam cannot be repeated. The presenter, and somebody without a class, can repeat all."""
@@ -78,9 +88,21 @@ def catalogue_of(lessons: LessonService, begun: ExamFiles) -> ExerciseCatalogue:
     own = (each for lesson in with_exercises if not lesson.exam for each in lesson.exercises.values())
     for exercise in (*own, *built_in_exercises(), *built_in_chapters()):
         found.setdefault(exercise.id, exercise)
+    public = [*_released_exercises(lessons), *built_in_exercises(), *built_in_chapters()]
     given = begun.as_begun(lessons.library.own_exams())
     earlier = {name: exam for name, exam in begun.kept.items() if name not in given}
     return ExerciseCatalogue(
         found, given | built_in_exams() | earlier, frozenset(given | earlier), lessons.file.state.open_exams,
         frozenset(earlier), lessons.library.courses(),
+        frozenset(found).difference(each.id for each in public if each == found[each.id]),
     )
+
+
+def _released_exercises(lessons: LessonService) -> Iterator[Exercise]:
+    """The exercises of the lecturer's released lessons, and those that the current lesson has reached."""
+    withheld, teaching = lessons.releases.withheld(), lessons.teaching
+    for name, lesson in lessons.library.own().items():
+        if not lesson.exam and name not in withheld:
+            yield from lesson.exercises.values()
+    if teaching is not None:
+        yield from filter(None, (each.placed.step.exercise for each in teaching.outline.captions[: teaching.at + 1]))

@@ -14,14 +14,14 @@ class ExamService:
     def __init__(self, manager: RunManager, service: ExerciseService) -> None:
         self._manager, self._service = manager, service
 
-    async def begin(self, student: str, exam: str, *, has_list: bool) -> None:
+    async def begin(self, student: str, exam: str) -> None:
         service = self._service
         async with service.turn(student):
             catalogue = await service.catalogue()
             lesson, last = catalogue.exam(exam), service.clocks.sittings(student).get(exam)
             if last is not None and last.left_s:
                 return
-            if student and not catalogue.is_open(exam, has_list=has_list):
+            if student and not catalogue.is_open(exam):
                 raise ValueError(localized(
                     "this exam is not open: wait until your lecturer opens it",
                     "지금은 응시할 수 없는 시험입니다. 강사가 시험을 열 때까지 기다리세요.",

@@ -38,6 +38,7 @@ MOST_WAITING = 4  # requests of one student
 NOT_BEGUN = localized(
     "you have not started this exercise: open it first", "아직 시작하지 않은 실습입니다. 먼저 여세요.",
 )
+PRIVATE_TASK = "비공개 과제 / Private task"  # the name of its branch, which the whole class can see
 SECTIONS_AHEAD = 3  # of the lesson, with the current one: their exercises are prepared
 IN_A_BROWSER = localized(
     "this exercise runs in your browser: choose 'Move to the server' on the page",
@@ -105,13 +106,24 @@ class ExerciseService:
                 self._has_read = True
         return catalogue_of(self._lessons, self.exam_files)
 
+    async def catalogue_for(self, student: str) -> ExerciseCatalogue:
+        """Leaves out the exercises that are still withheld from a student."""
+        whole = await self.catalogue()
+        return whole.for_student(lambda name: self.attempts.get(AttemptKey(student, name))) if student else whole
+
+    async def exercise_for(self, key: AttemptKey) -> Exercise:
+        """Finds an exercise that the student may begin. The errors do not show whether a private one exists."""
+        catalogue = await self.catalogue_for(key.student)
+        self._check_time(key)
+        return catalogue.exercise(key.exercise, key.exam)
+
     async def courses(self) -> dict[str, Lesson]:
         return await asyncio.to_thread(self._lessons.library.courses)
 
     # -- attempts
 
     async def expect(self, key: AttemptKey) -> None:
-        exercise = (await self.catalogue()).exercise(key.exercise, key.exam)
+        exercise = await self.exercise_for(key)
         if self.attempts.get(key) is None:
             self.prepared.expect(exercise, seed=self._first_seed(key, exercise))
 
@@ -292,8 +304,8 @@ class ExerciseService:
     async def _begin(
         self, key: AttemptKey, earlier: KeptAttempt | None, check_place: Callable[[], object], *, varies: bool = False
     ) -> Branch:
-        exercise = (await self.catalogue()).exercise(key.exercise, key.exam)
-        self._check_time(key)
+        exercise = await self.exercise_for(key)
+        name = PRIVATE_TASK if (await self.catalogue()).is_private(key.exercise, key.exam) else _name_of(exercise)
         self.attempts.check_room(key)
         seed = earlier.label.seed if earlier is not None else self._first_seed(key, exercise)
         if varies and seed is not None:
@@ -301,7 +313,7 @@ class ExerciseService:
         prepared, run = await self.prepared.take(exercise, seed)
         self._make_room(key.student, earlier, check_place)
         taken = TakenHelp(earlier=help_of(earlier).count) if varies else None
-        return await self._replace(key, _name_of(exercise), run.copy(), earlier, prepared, taken, is_resumed=False)
+        return await self._replace(key, name, run.copy(), earlier, prepared, taken, is_resumed=False)
 
     def _first_seed(self, key: AttemptKey, exercise: Exercise) -> int | None:
         """In the practice exam, one that the student has had neither in practice nor in the last sitting."""

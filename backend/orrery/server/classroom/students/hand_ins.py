@@ -52,7 +52,7 @@ async def make(service: ExerciseService, student: str, name: str, exam: str, stu
 
 async def resume(service: ExerciseService, student: str, hand_in: HandIn) -> None:
     """Replaces the student's attempts by those of a hand-in. One that fails does not stop the others."""
-    catalogue, problems, end_s = await service.catalogue(), [], time.monotonic() + RESUME_S
+    catalogue, problems, end_s = await service.catalogue_for(student), [], time.monotonic() + RESUME_S
     for handed in hand_in.attempts:
         key = AttemptKey(student, handed.exercise)
         try:

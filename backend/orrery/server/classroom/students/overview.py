@@ -15,6 +15,7 @@ from orrery.records.student_work import (
     RosterGoal,
     RosterRow,
 )
+from orrery.records.texts import words
 from orrery.server.classroom.students.catalogue import ExerciseCatalogue, exercises_of
 from orrery.server.classroom.students.class_list import ListedStudent
 from orrery.server.classroom.students.exam_service import exam_check, exam_points
@@ -23,6 +24,7 @@ from orrery.server.classroom.students.exercise_service import ExerciseService
 from orrery.server.classroom.students.kept import AttemptKey, KeptAttempt
 from orrery.server.classroom.students.results import AttemptResult
 from orrery.teaching.exercises.progress import AttemptProgress
+from orrery.teaching.exercises.publishing import public_tasks_warning
 from orrery.teaching.lessons.format import Exercise, in_both
 from orrery.teaching.lessons.inserting import for_all
 
@@ -30,8 +32,9 @@ STUCK_AFTER_S = 120.0  # since the student has begun the exercise
 
 
 def list_for(
-    service: ExerciseService, catalogue: ExerciseCatalogue, student: str, *, has_name: bool, has_list: bool
+    service: ExerciseService, catalogue: ExerciseCatalogue, student: str, *, has_name: bool, needs_code: bool = False
 ) -> ExerciseList:
+    """Lists what a person may open. An exam shows only the number of its tasks until they can begin it."""
     attempts = service.attempts
 
     def cards(exercises: Mapping[str, Exercise], exam: str = "") -> tuple[ExerciseCard, ...]:
@@ -41,12 +44,13 @@ def list_for(
         exam = catalogue.as_taken(name, (each.key.exercise for each in own if each.key.exam == name))
         left_s = sitting.left_s if sitting is not None else None
         is_settling = left_s == 0 and service.has_settler and exam_check(service, student, name) == "waiting"
+        is_open = not student or catalogue.is_open(name)
+        shows_tasks = sitting is not None or (is_open and not needs_code)
         return ExamView(
             id=name, title=_title(catalogue, name), minutes=round(sum(part.minutes for part in exam.parts)),
-            exercises=cards(exercises_of(exam), name), left_s=left_s,
-            has_one_sitting=catalogue.has_one_sitting(student, name),
-            is_open=not student or catalogue.is_open(name, has_list=has_list),
-            is_time_up=sitting is not None and left_s == 0 and not sitting.is_ended_early,
+            exercises=cards(exercises_of(exam), name) if shows_tasks else (), task_count=len(exercises_of(exam)),
+            left_s=left_s, has_one_sitting=catalogue.has_one_sitting(student, name), is_open=is_open,
+            is_time_up=sitting is not None and sitting.is_time_up, is_closed=sitting is not None and sitting.is_closed,
             runs_on=sitting is not None and (sitting.runs_on_s > 0 or is_settling),
             branches=tuple(each.branch.id for each in playing if each.key.exam == name and each.branch is not None),
             pass_mark=exam.pass_mark, hides_checks=name not in catalogue.own_exams,
@@ -83,7 +87,7 @@ def roster_of(service: ExerciseService, catalogue: ExerciseCatalogue, students: 
 
 
 def exam_rosters(
-    service: ExerciseService, catalogue: ExerciseCatalogue, students: Mapping[str, ListedStudent], *, has_list: bool
+    service: ExerciseService, catalogue: ExerciseCatalogue, students: Mapping[str, ListedStudent]
 ) -> tuple[ExamRoster, ...]:
     rows: dict[str, list[SittingRow]] = {}
     for student, who in students.items():
@@ -97,10 +101,11 @@ def exam_rosters(
     return tuple(
         ExamRoster(
             id=name, title=_title(catalogue, name),
-            is_open=catalogue.is_open(name, has_list=has_list)
+            is_open=catalogue.is_open(name)
             or (name in catalogue.earlier_exams and any(row.left_s for row in rows.get(name, ()))),
             points=sum(goal.points for each in exam.exercises.values() for goal in each.graded),
             rows=tuple(sorted(rows.get(name, ()), key=lambda row: (row.student_id, row.student))),
+            warning=words(warning) if name in catalogue.own_exams and (warning := public_tasks_warning(exam)) else None,
         )
         for name, exam in catalogue.exams.items()
     )
