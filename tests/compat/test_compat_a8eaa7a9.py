@@ -26,7 +26,7 @@ def test_the_baseline_knows_its_finding_in_a_moved_file_but_not_a_new_one(has_ne
     assert orrery(["check", str(tmp_path / "renamed.yaml"), *options]) == int(has_new_workload)
 
 
-def assert_clicks_took_effect(server, branch):
+def assert_clicks_took_effect(server, branch, *, has_placements):
     def found(resource, namespace, name, branch=branch):
         query = f"branch={branch}&resource={resource}&namespace={namespace}&name={name}"
         return server.get(f"/api/object?{query}")[1]["object"]
@@ -43,10 +43,10 @@ def assert_clicks_took_effect(server, branch):
     marks = server.get(f"/api/marks?branch={branch}")[1]
     assert any(mark["kind"] == "fault" and "worker-2" in json.dumps(mark) for mark in marks)
 
-    # The scheduler may have put hello on worker-2, so its crash loop is watched in a branch from before that crash.
-    _, spared = server.post(f"/api/fork?branch={branch}", {"t_ns": 14 * SECOND})
-    until(lambda: server.get(f"/api/objects?branch={spared['id']}")[0] == 200)
-    assert restarts_after(10, spared["id"]) < restarts_after(60, spared["id"])
+    if not has_placements:  # hello may be on worker-2, so its crash loop is watched in a branch from before that crash
+        branch = server.post(f"/api/fork?branch={branch}", {"t_ns": 14 * SECOND})[1]["id"]
+        until(lambda: server.get(f"/api/objects?branch={branch}")[0] == 200)
+    assert restarts_after(10, branch) < restarts_after(60, branch)
 
 
 def test_the_killed_run_continues_and_its_file_opens(tmp_path):
@@ -54,6 +54,6 @@ def test_the_killed_run_continues_and_its_file_opens(tmp_path):
     with tarfile.open(SAMPLES / "data.tar.gz") as archive:
         archive.extractall(tmp_path)
     with closing(LiveServer(tmp_path, "--demo", f"--data={tmp_path / 'data'}")) as server:
-        assert_clicks_took_effect(server, "main")
+        assert_clicks_took_effect(server, "main", has_placements=True)
         _, opened = server.post("/api/open", {"text": (SAMPLES / "clicks-run.json").read_text(encoding="utf-8")})
-        assert_clicks_took_effect(server, opened["id"])
+        assert_clicks_took_effect(server, opened["id"], has_placements=False)

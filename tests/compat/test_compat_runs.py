@@ -15,8 +15,8 @@ from samples import one_in
 from orrery.cli.commands import replay
 from orrery.cluster import default_config
 from orrery.kernel import DEFAULT_EPOCH_S, Input, Kernel, Network
-from orrery.run.documents import RunDocument, difference, document_of, read_run, to_text
-from orrery.runner.live_run import LiveRun
+from orrery.run.documents import ReplayResult, RunDocument, difference, document_of, read_run, to_text
+from orrery.runner.live_run import LiveRun, boot
 from orrery.runner.run_folder import RunFolder
 
 pytestmark = pytest.mark.integration
@@ -38,7 +38,7 @@ def opened(document: RunDocument, folder: Path) -> LiveRun:
     files.create(document)
     kept = files.document()
     assert kept == document
-    live_run = LiveRun(kept.seed, kept.cluster(), epoch_s=kept.epoch_s)
+    live_run = boot(kept)
     for _ in live_run.replay(kept.taken(), kept.until_ns, kept.until_steps, sending=False):
         pass
     return live_run
@@ -51,12 +51,12 @@ def test_a_saved_run_opens_in_a_changed_simulation_and_can_be_shared_again(
     document = read_run((HERE / name).read_text())
     live_run = opened(document, tmp_path / "first")
     assert live_run.kernel.now_ns == document.until_ns
-    assert "another release" in difference(document, live_run.kernel.trace.digest())
+    assert "another release" in difference(document, ReplayResult.of(live_run.kernel))
     live_run.actions.fault("crash-process", component="lb/load-balancer")
     shared = read_run(to_text(document_of(live_run.kernel, live_run.config)))
     assert [item.kind for item in shared.inputs][: len(document.inputs)] == [item.kind for item in document.inputs]
     again = opened(shared, tmp_path / "again")
-    assert difference(shared, again.kernel.trace.digest()) == ""
+    assert difference(shared, ReplayResult.of(again.kernel)) == ""
 
 
 @pytest.mark.long

@@ -1,7 +1,9 @@
 """Stands in for other releases of Orrery: a later one that generates other names, and the files of an earlier one."""
 
 from orrery.apiserver.verbs import writing
+from orrery.kernel import Network
 from orrery.kernel.inbox import REFERS_TO
+from orrery.scheduler import component
 
 
 def add_a_random_draw(monkeypatch):
@@ -22,3 +24,10 @@ def without_references(document):
         for each in document.inputs
     )
     return document.model_copy(update={"inputs": inputs, **({"met": None} if hasattr(document, "met") else {})})
+
+
+def shift_the_timing(monkeypatch):
+    """Lets every message take longer, and the scheduler settle its ties differently."""
+    latency_ns = Network.latency_ns
+    monkeypatch.setattr(Network, "latency_ns", lambda self, link: latency_ns(self, link) + 300_000)
+    monkeypatch.setattr(component, "TIE_BREAK", "another-tie-break")

@@ -94,8 +94,11 @@ def _local_pool(jobs: int) -> Executor:
 
 def _replays(file: GradedFile) -> deque[_Replay]:
     """The last attempt at each exercise comes first. Only that one was running when an exam ended."""
-    last = {each.exercise: each for each in file.attempts}
-    earlier = (each for each in file.attempts if each is not last[each.exercise])
+    attempts = file.attempts
+    if file.trust != "verified":  # the student could have edited the placements
+        attempts = [each.model_copy(update={"placements": None}) for each in attempts]
+    last = {each.exercise: each for each in attempts}
+    earlier = (each for each in attempts if each is not last[each.exercise])
     return deque((
         *(_Replay(file.exercises[name], each, file.runs_on_s) for name, each in last.items()),
         *(_Replay(file.exercises[each.exercise], each, 0) for each in earlier),

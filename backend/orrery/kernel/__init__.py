@@ -8,7 +8,7 @@ Rules
 - Processes communicate only over the network: datagrams (`send`, `listen`), connections (`connect`, `accept`) and
   remote calls (`dial`, `serve`).
 - All randomness comes from named streams of the run's seed.
-- The outside world acts only through the inbox, which records it.
+- The outside world acts only through the inbox, which records it. `choices` records what another release must repeat.
 - Everything that happens is traced with its cause.
 
 Nothing here knows Kubernetes, etcd or Raft, and nothing uses asyncio or the real clock.

@@ -12,6 +12,7 @@ from heapq import heappop, heappush
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
+from orrery.kernel.choices import Choices
 from orrery.kernel.parking import Parking
 from orrery.kernel.randomness import RandomStream
 from orrery.kernel.tasks import CalendarEntry, Coro, Due, Task, Timeouts, fail
@@ -119,6 +120,7 @@ class Kernel:
         self.network: Network = Network(self)
         self.faults: FaultInjector = FaultInjector(self)
         self.inbox: Inbox = Inbox(self)
+        self.choices = Choices(lambda: self.now_ns)
 
     # -- what runs when
 

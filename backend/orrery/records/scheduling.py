@@ -129,6 +129,7 @@ class DecisionView(Model):
     gated: bool                 # a plugin keeps the Pod out of the queue: there was no cycle
     tied: tuple[str, ...]       # nodes that shared the highest total, the first of them
     ties: int                   # how many did
+    recorded: str               # its node in a stored run, if the scores chose another; restored if it is `selected`
     message: str                # "Successfully assigned …" or "0/4 nodes are available: …"
     all_nodes: int
     evaluated: int

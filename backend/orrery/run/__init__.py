@@ -17,6 +17,7 @@ Each row imports only the rows below it. Begin with `simulation`.
     events/       the history of the trace: why something happened, and what it caused
     words/        names and phrases that the rows above share
     documents     a run as a link or a file; `script` a run as a text of actions
+    placements    the nodes that a run's Pods went to, which another release restores
     guard         keeps errors of the display away from the simulation
     release       identifies the code that computed a run
 

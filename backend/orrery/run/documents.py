@@ -1,8 +1,8 @@
 """Runs as files and links: the seed, configuration, epoch and inputs, on which alone a run depends, and the digest of
 its trace. The same release gives the same digest again.
 
-Other releases can open it too. The same actions happen at the same virtual times, but the result may differ; then
-`difference` says so.
+Other releases can open it too. The same actions happen at the same virtual times, and Pods go to the same nodes, but
+the result may differ; then `difference` says so.
 
 A file is JSON; a link contains the same JSON, compressed and encoded for an address.
 """
@@ -12,7 +12,7 @@ import binascii
 import zlib
 from collections.abc import Mapping
 from itertools import takewhile
-from typing import Any, Literal
+from typing import Any, Literal, Self
 
 import orjson
 from pydantic import Field, TypeAdapter, ValidationError
@@ -21,9 +21,11 @@ from orrery.cluster import ClusterConfig, ConfigError, default_config
 from orrery.cluster.stored import check_stored
 from orrery.images.apps.defined import IMAGE_KEYS
 from orrery.kernel import Input, Kernel, localized
+from orrery.kernel.choices import Choice
 from orrery.machinery.encoding.documents import DocumentError, read_json
 from orrery.machinery.objects import dig
 from orrery.records.base import Model
+from orrery.run.placements import Placements, restoring_result
 from orrery.run.release import release
 from orrery.scheduler.custom.loading import missing
 
@@ -58,6 +60,7 @@ class RunDocument(Model):
     until_ns: int = Field(ge=0, lt=2**63)
     until_steps: int = Field(ge=0, lt=2**63)
     digest: str = ""
+    placements: Placements = Placements()
 
     def cluster(self) -> ClusterConfig:
         """The run's validated cluster configuration, or the default one. Raises RunError."""
@@ -89,6 +92,10 @@ class RunDocument(Model):
         inputs = tuple(each for each in self.inputs if each.time_ns <= t_ns)
         return self.model_copy(update={"inputs": inputs, "until_ns": t_ns, "until_steps": 0, "digest": ""})
 
+    def to_restore(self) -> Placements:
+        """Returns the placements that a replay in this release follows."""
+        return self.placements.to_restore(self.until_ns, is_other_release=self.version != release())
+
     def taken(self) -> list[Input]:
         """The inputs for the kernel's inbox."""
         return [
@@ -110,17 +117,30 @@ def _with_own_images(config: Mapping[str, Any]) -> Mapping[str, Any]:
     return {**config, "images": {**config["images"], "catalogue": defined}}
 
 
-def difference(document: RunDocument, digest: str) -> str:
-    """Why an opened run with this digest differs from the saved one; "" if it does not."""
-    if not document.digest or digest == document.digest:
+class ReplayResult(Model):
+    """The digest of a replay, the number of placements that it had to restore, and those that it could not."""
+
+    digest: str
+    recorded: int
+    not_restored: tuple[Choice, ...]
+
+    @classmethod
+    def of(cls, kernel: Kernel) -> Self:
+        recorded, missed = kernel.choices.recorded, kernel.choices.not_restored()
+        return cls(digest=kernel.trace.digest(), recorded=len(recorded), not_restored=tuple(missed))
+
+
+def difference(document: RunDocument, replayed: ReplayResult) -> str:
+    """Why an opened run differs from the saved one; "" if it does not."""
+    if not document.digest or replayed.digest == document.digest:
         return ""
     if document.version != release():
         return localized(
             "this run was saved by another release of Orrery ({version}): the same actions happen at the same times, "
-            "but the result may differ",
+            "but the result may differ. {placements}",
             "다른 Orrery 버전({version})에서 저장한 실행입니다. 같은 시각에 같은 작업을 하지만 결과는 다를 수 "
-            "있습니다.",
-            version=document.version,
+            "있습니다. {placements}",
+            version=document.version, placements=restoring_result(replayed.recorded, replayed.not_restored),
         )
     return localized(
         "replaying this run no longer produces the saved digest: the run file may have been changed",
@@ -141,6 +161,7 @@ def document_of(kernel: Kernel, config: ClusterConfig, name: str = "") -> RunDoc
     )
     return new_run(kernel.seed, config, kernel.epoch_s, name).model_copy(update={
         "inputs": inputs, "until_ns": kernel.now_ns, "until_steps": kernel.steps, "digest": kernel.trace.digest(),
+        "placements": Placements.of(kernel),
     })
 
 

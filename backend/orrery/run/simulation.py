@@ -20,6 +20,7 @@ from orrery.run.actions.workers import Workers
 from orrery.run.events.history import EventHistory
 from orrery.run.generated.index import GeneratedIndex
 from orrery.run.generated.references import References
+from orrery.run.placements import Placements
 from orrery.run.projections import Projections
 from orrery.run.record_store import RecordStore
 from orrery.run.trials.actions import TrialActions
@@ -30,15 +31,17 @@ CLIENT = "client/kubectl"
 
 class Simulation:
     """A pure function of seed, configuration, epoch and actions. Boots at once. `on_line` gets every line of the
-    trace."""
+    trace. `placements`: those to restore in a replay."""
 
     def __init__(
         self, seed: int, config: ClusterConfig, *, epoch_s: int = DEFAULT_EPOCH_S,
-        on_line: Callable[[bytes], object] | None = None,
+        on_line: Callable[[bytes], object] | None = None, placements: Placements | None = None,
     ) -> None:
         self.seed = seed
         self.config = config
         self.kernel = Kernel(seed, epoch_s=epoch_s)
+        if placements is not None:
+            self.kernel.choices.restore(placements.restored, placements.restored_until_ns)
         if on_line is not None:
             self.kernel.trace.subscribe_lines(on_line)
         self.cluster: Cluster = build(self.kernel, config)

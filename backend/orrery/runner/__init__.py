@@ -7,6 +7,7 @@
     frame_times      how often it makes a frame, and whether the machine keeps up
     run_clock        the real time that a run sees; tests and recordings hold it, and move it themselves
     run_folder       the journal of actions, from which a run continues after a crash
+    placement_file   where its Pods were placed, for later releases
     input_trial      replays a run that has crashed, with all of its inputs or with fewer
     recording_files  everything that the page was sent
     checkpoints      copies of the run at earlier instants

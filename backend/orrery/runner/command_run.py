@@ -24,7 +24,7 @@ from orrery.run.actions.chaos import Chaos
 from orrery.run.actions.fault_targets import FaultTargets
 from orrery.run.actions.user_actions import UserActions
 from orrery.run.actions.workers import Workers
-from orrery.run.documents import RunDocument, difference, read_run
+from orrery.run.documents import ReplayResult, RunDocument, difference, read_run
 from orrery.run.release import release
 from orrery.runner.calls import OpenCall, Operation
 
@@ -79,12 +79,10 @@ class CommandRun:
         call.end()
 
     def _repeat(self, call: OpenCall) -> None:
-        from orrery.runner.live_run import LiveRun
+        from orrery.runner.live_run import boot
 
         self._document = document = read_run(call.arguments["document"])
-        config = document.cluster()
-        on_line = self._lines.append if self._tracing is not None else None
-        run = LiveRun(document.seed, config, epoch_s=document.epoch_s, on_line=on_line)
+        run = boot(document, self._lines.append if self._tracing is not None else None)
         self._kernel = run.kernel
         self._repeating = run.replay(document.taken(), document.until_ns, document.until_steps, sending=False)
         call.end({"until_ns": document.until_ns})
@@ -112,7 +110,8 @@ class CommandRun:
         self._send_lines()
         call.end({
             "digest": digest, "lines": self._digest_of_lines.hexdigest(), "same": digest == saved if saved else None,
-            "difference": str(difference(self._document, digest)), "same_release": self._document.version == release(),
+            "difference": str(difference(self._document, ReplayResult.of(self._kernel))),
+            "same_release": self._document.version == release(),
         })
 
     def _send_lines(self) -> None:

@@ -24,7 +24,7 @@ def try_inputs(
         keep(name, source)
     folder = RunFolder(Path(call.arguments["folder"]))
     try:
-        run = boot(folder.outline())
+        run = boot(folder.outline_with_placements())
         inputs = islice(folder.inputs(), call.arguments["count"])
         for reached_ns in run.replay(inputs, call.arguments["until_ns"], sending=False):
             run.kernel.trace.digest()  # encodes the new events, as each frame does

@@ -23,6 +23,7 @@ from orrery.run.menus.clicks import Clicks
 from orrery.run.narration.sequence import Sequences
 from orrery.run.pace.controller import PaceController
 from orrery.run.pace.patience import Patience
+from orrery.run.placements import Placements
 from orrery.run.record_store import WHOLE_BATCH_NS
 from orrery.run.simulation import Simulation
 from orrery.runner.batches import BatchSender
@@ -102,9 +103,9 @@ class LiveRun(Simulation):
 
     def __init__(
         self, seed: int, config: ClusterConfig, *, epoch_s: int, on_line: Callable[[bytes], object] | None = None,
-        clock: RunClock | None = None,
+        clock: RunClock | None = None, placements: Placements | None = None,
     ) -> None:
-        super().__init__(seed, config, epoch_s=epoch_s, on_line=on_line)
+        super().__init__(seed, config, epoch_s=epoch_s, on_line=on_line, placements=placements)
         _ = self.history  # keeps events from now on
         self.id = secrets.token_hex(6)
         self.clock = clock or RunClock()
@@ -304,9 +305,11 @@ class LiveRun(Simulation):
         )
 
 
-def boot(document: RunDocument) -> LiveRun:
+def boot(document: RunDocument, on_line: Callable[[bytes], object] | None = None) -> LiveRun:
     """The document's cluster before its first input. Raises BootFailure."""
-    return LiveRun(document.seed, document.cluster(), epoch_s=document.epoch_s)
+    return LiveRun(
+        document.seed, document.cluster(), epoch_s=document.epoch_s, on_line=on_line, placements=document.to_restore()
+    )
 
 
 def _listens(process: Process) -> bool:

@@ -10,7 +10,7 @@ from time import monotonic
 from typing import Any
 
 from orrery.kernel.localized import error_message
-from orrery.run.documents import RunDocument
+from orrery.run.documents import ReplayResult, RunDocument
 from orrery.runner.attempts import carry_over
 from orrery.runner.calls import OpenCall
 from orrery.runner.live_run import LiveRun
@@ -33,11 +33,12 @@ class RunOpening:
             keep(name, source)
         self.call, self._settings = call, RunSettings(*call.arguments["settings"])
         self.folder = folder = RunFolder(Path(call.arguments["folder"]))
-        self.document = folder.outline()
+        self.document = folder.outline_with_placements()
         self._is_recorded = folder.has_recording()
         # The number of inputs before the recording, which begins with an attempt, or with its copy.
         self._unshown = 0 if self._is_recorded else folder.place_of_last(BEGIN, COPY)
         self.run = run or boot(self.document)
+        self.run.kernel.choices.until_ns = self.document.to_restore().restored_until_ns  # a fork ends it earlier
         if run is None and not self._is_recorded and not self._unshown:
             self.run.batches.record(Recorder(folder.recording))
         self._position = folder.position() or Position(0, 0, paused=False)
@@ -82,7 +83,7 @@ class RunOpening:
         run.configure(self._settings)
         return {
             "id": run.id, "now_ns": run.kernel.now_ns, "begun_ns": run.begun_ns,
-            "digest": run.kernel.trace.digest(), "saved_digest": self.document.digest,
+            "replayed": ReplayResult.of(run.kernel).model_dump_json(), "saved_digest": self.document.digest,
         }
 
     def _repeat(self) -> Generator[int]:

@@ -9,6 +9,7 @@ from orrery.runner.calls import OpenCall
 from orrery.runner.frame_times import FRAME_S, FrameWork
 from orrery.runner.live_run import LiveRun
 from orrery.runner.pipe import RunPipe
+from orrery.runner.placement_file import PlacementWriter
 from orrery.runner.run_folder import Journal, Position
 from orrery.runner.side_fork import SideFork
 from orrery.runner.side_replay import SideReplay
@@ -22,8 +23,12 @@ LATEST_S = 0.075  # a frame that is later does not cover the rest, so that a lap
 class PlayingRun:
     """A run that has reached its last instant, so that people can act in it. `tell` sends news through the pipe."""
 
-    def __init__(self, run: LiveRun, journal: Journal, pipe: RunPipe, tell: Callable[[str, Any], object]) -> None:
-        self.run, self._journal, self._pipe, self._tell = run, journal, pipe, tell
+    def __init__(
+        self, run: LiveRun, journal: Journal, placements: PlacementWriter, pipe: RunPipe,
+        tell: Callable[[str, Any], object],
+    ) -> None:
+        self.run, self._journal, self._placements, self._pipe, self._tell = run, journal, placements, pipe, tell
+        placements.flush()  # before the server notes that this release has opened the run
         self._last_s = monotonic()
         self._announced_s = FRAME_S  # the time until the next frame, as the last one has told the pages
         self._work = FrameWork()  # of the last frame
@@ -53,6 +58,7 @@ class PlayingRun:
         if run.take_poke() or monotonic() - self._last_s >= run.frames.frame_s or run.runs_ahead:
             self._make_frame()
         self._journal.flush()
+        self._placements.flush()
         recorder = run.batches.recorder
         self._tell_change("problem", self._journal.problem or (recorder.problem if recorder is not None else ""))
 

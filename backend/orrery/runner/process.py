@@ -33,6 +33,7 @@ from orrery.runner.live_run import LiveRun, boot
 from orrery.runner.opening import RunOpening
 from orrery.runner.operations import answer_general, operations_of
 from orrery.runner.pipe import ProcessPipe, RunPipe
+from orrery.runner.placement_file import PlacementWriter
 from orrery.runner.playing import PlayingRun
 from orrery.runner.protocol import Kind, Messages, pack
 from orrery.runner.run_folder import Journal
@@ -187,7 +188,8 @@ class RunProcess:
     def _play(self, opening: RunOpening) -> None:
         opening.continue_run()
         run, journal, start = opening.run, Journal(opening.folder), self._start_side_work if self._is_alone else None
-        playing = self._playing = PlayingRun(run, journal, self._pipe, self._server.tell)
+        placements = PlacementWriter(opening.folder.path, run.kernel)
+        playing = self._playing = PlayingRun(run, journal, placements, self._pipe, self._server.tell)
         self._server.operations |= {
             **operations_of(run), "resume": self._resume, "side-work": lambda call: playing.do_side_work(call, start),
             "continue": lambda call: self._begin_job(_continue(playing, call)),

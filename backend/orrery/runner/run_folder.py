@@ -3,6 +3,7 @@
     run.json     its seed, cluster and name, as in a saved run, without actions (see `run_header`)
     inputs       the journal: one action a line, written before anybody sees its effect (see `journal_lines`)
     position     the instant that the run has reached, and its pace
+    placements   the nodes that its Pods went to (see `placement_file`)
     recording/   what the page was sent (see `recording_files`)
     left-out     actions that were removed because they crashed the run
     damaged/     the originals of files that were repaired
@@ -26,9 +27,11 @@ from pydantic import TypeAdapter
 from orrery.kernel import SECOND, Input, localized
 from orrery.run.documents import InputDocument, RunDocument
 from orrery.run.pace.controller import Mode
+from orrery.run.placements import Placements
 from orrery.runner.checksums import with_checksum
 from orrery.runner.damage import joined, keep_original, read_intact, write_twice
 from orrery.runner.journal_lines import JournalSummary, incomplete_end, line_of, lines_in, summary_of
+from orrery.runner.placement_file import read_placements, write_placements
 from orrery.runner.private_files import NotSaved, append_to, create_file, make_folder, replace_file, write_all
 from orrery.runner.recording_files import chapters_in, check_last_chapter, copy_until, last_state, recording_loss
 from orrery.runner.run_header import RunHeader, read_header
@@ -88,8 +91,9 @@ class RunFolder:
                 self.write_position(Position(
                     document.until_ns, document.until_steps, digest=document.digest, inputs=len(document.inputs)
                 ))
+            write_placements(self.path, document.placements)
             # This comes last, so that a folder with it is complete.
-            bare = {"inputs": (), "until_ns": 0, "until_steps": 0, "digest": ""}
+            bare = {"inputs": (), "until_ns": 0, "until_steps": 0, "digest": "", "placements": Placements()}
             self.write_header(RunHeader(run=document.model_copy(update=bare)))
 
     def create_until(self, earlier: RunFolder, t_ns: int, name: str) -> None:
@@ -108,6 +112,7 @@ class RunFolder:
                         waiting.clear()
                 write_all(file.fileno(), bytes(waiting))
                 sync(file.fileno())
+            write_placements(self.path, earlier.placements())
             copied = self.journal()
             self.write_position(Position(t_ns, 0, inputs=copied.intact + copied.lost + earlier.journal().unplaced))
             run = earlier.header().run
@@ -125,12 +130,19 @@ class RunFolder:
 
     def document(self) -> RunDocument:
         """The whole run, up to the instant that it has reached. Raises OSError, or ValueError if a file is damaged."""
-        return self.outline().model_copy(
+        return self.outline_with_placements().model_copy(
             update={"inputs": tuple(map(InputDocument.model_validate_json, self.lines()))}
         )
 
+    def outline_with_placements(self) -> RunDocument:
+        """Returns what a replay needs besides the inputs."""
+        return self.outline().model_copy(update={"placements": self.placements()})
+
+    def placements(self) -> Placements:
+        return read_placements(self.path, self.recording)
+
     def outline(self) -> RunDocument:
-        """The run's document without its inputs, because there may be very many."""
+        """The run's document without its inputs and placements, because there may be very many."""
         position, journal = self.position() or Position(0, 0), self.journal()
         last = journal.last
         if last is not None and (last.time_ns > position.now_ns or 0 < position.steps < last.steps):

@@ -10,6 +10,7 @@
     framework          the plugins of a profile, and when each is called
     queue              active, back-off and unschedulable Pods; plugins name the events that move a Pod back
     component          the process
+    restoring          follows the placements of a run that another release has stored
 
     plugins/           Kubernetes' plugins: one file each and one line in its registry
     custom/            plugins from a user's own Python file

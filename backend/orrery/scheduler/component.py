@@ -14,7 +14,7 @@ from typing import Any
 
 from orrery.client import ApiClient, ComponentServer, CoordinatedElector, Informer, LeaderElector
 from orrery.kernel import NO_CAUSE, Process, sleep
-from orrery.machinery.objects import Document, is_deleting, name_of, namespace_of
+from orrery.machinery.objects import Document, is_deleting, name_of, namespace_of, node_name_of, uid_of
 from orrery.machinery.resources import NAMESPACES, NODES, PODDISRUPTIONBUDGETS, PODS, RESOURCES, SERVICES, Resource
 from orrery.scheduler.binding.cycle import BindingCycle
 from orrery.scheduler.binding.failures import FailureHandler
@@ -35,11 +35,13 @@ from orrery.scheduler.queue import QueuedPod, SchedulingQueue
 from orrery.scheduler.reporting.metrics import SchedulerMetrics
 from orrery.scheduler.reporting.pod_resources import pod_resources
 from orrery.scheduler.reporting.trace_events import queue_fields, scheduler_started, scheduling_decision
+from orrery.scheduler.restoring import family_of, restore
 from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.default_selectors import OWNERS
 from orrery.scheduler.state.nodeinfo import PodInfo, Snapshot
 
 TIE_BREAK = "tie-break"  # its random stream for nodes with equal scores
+ALL_NODES_PERCENT = 100
 STORAGE = tuple(resource for resource in RESOURCES if resource.kind in STORAGE_KINDS)
 DEVICES = tuple(resource for resource in RESOURCES if resource.kind in DEVICE_KINDS)
 """Watched from the first Pod with ResourceClaims on."""
@@ -191,6 +193,9 @@ class Scheduler:
     def _pod(self, old: Document | None, new: Document | None) -> None:
         if new is not None and new["spec"].get("resourceClaims") and DEVICES[0] not in self._informers:
             self._follow_devices()
+        choices = self._process.kernel.choices
+        if new is not None and (node := node_name_of(new)) and choices.is_decided(uid_of(new)):
+            choices.confirm(uid_of(new), family_of(namespace_of(new), name_of(new)), node)
         self._event_handlers.pod(old, new, self._process.now_ns, self._process.kernel.cause)
         self._cluster_changed()
 
@@ -259,7 +264,7 @@ class Scheduler:
             snapshot = replace(snapshot, nominated=self.queue.nominator.by_node)
         percentage = framework.percentage
         percentage = self.config.percentage_of_nodes_to_score if percentage is None else percentage
-        decision, attempt = await self._decided(pod, snapshot, framework, percentage)
+        decision, attempt = await self._restored(pod, snapshot, framework, percentage)
         self._start = decision.next_start
         # Columns check all nodes, but the cycle takes as long as the real one, which checks some.
         looked_at = min(decision.evaluated, nodes_to_find(decision.all_nodes, percentage))
@@ -274,6 +279,21 @@ class Scheduler:
             self._failures.no_node_found(item, decision, attempt, decision_event)
             return
         self._bindings.start(item, node, attempt, handle, decision_event, began_ns)
+
+    async def _restored(self, pod: PodInfo, snapshot: Snapshot, framework: Framework, percentage: int) -> CycleResult:
+        """Returns the result of the cycle, with the node that the Pod had in a stored run if the filters allow it."""
+        decision, attempt = await self._decided(pod, snapshot, framework, percentage)
+        if decision.selected is None:
+            return CycleResult(decision, attempt)
+        choices, taken = self._process.kernel.choices, None
+        family = family_of(namespace_of(pod.object), name_of(pod.object)) if choices.recorded else ""
+        first = next(choices.candidates(pod.uid, family), None)
+        if first is not None and first.value != decision.selected and decision.evaluated < decision.all_nodes:
+            decision, attempt = await self._decided(pod, snapshot, framework, ALL_NODES_PERCENT)
+        if decision.selected is not None and (candidates := [*choices.candidates(pod.uid, family)]):
+            decision, taken = restore(decision, candidates)
+        choices.decide(pod.uid, taken)
+        return CycleResult(decision, attempt)
 
     async def _decided(self, pod: PodInfo, snapshot: Snapshot, framework: Framework, percentage: int) -> CycleResult:
         """The result of the cycle. With extenders, the cycle runs again after each of their answers."""

@@ -67,7 +67,8 @@ class Decision:
     concern. ``way_in``: the least work that would make the Pod fit. ``nominated``: the node that the Pod waits for from
     now on, "" for none, None if that does not change. ``timings``: only with a clock. ``fixes``: remedies that were
     tried and let the Pod in, the least work first; ``causes``: why it needs them; ``admitted``: an API server would
-    create the Pod (only ``explain`` finds these three).
+    create the Pod (only ``explain`` finds these three). ``recorded``: the Pod's node in a run of another release, if
+    the cycle alone chose a different one; it is ``selected`` if the filters have allowed it (``restoring``).
     """
 
     pod: str
@@ -90,6 +91,7 @@ class Decision:
     fixes: tuple[Fix, ...] = ()
     causes: tuple[PendingCause, ...] = ()
     admitted: bool = True
+    recorded: str = ""
 
     def document(self) -> dict[str, Any]:
         """The decision as JSON (``reporting.document``)."""

@@ -62,6 +62,12 @@ class SchedulingDecision(TraceEvent):
     preemption: Preemption | None = None
     nominated: str | None = None
     profile: str = "default-scheduler"
+    recorded: str = ""
+
+    @property
+    def is_restored(self) -> bool:
+        """Whether the node comes from a stored run instead of the scores."""
+        return self.recorded == self.selected
 
     def line(self, plain: Plain = plain) -> bytes:
         """The same line as for any event. Filters and scores that nodes share are encoded once."""

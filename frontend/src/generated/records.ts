@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 553ecb0d929becd2b2a16662de2c6fdcbda69fe327fd7df7408f9e3f2c5dc887
+// schema sha256 5ff5338d0cc210fdaf5c8a6344e752753153f0bb0b8a01c604748777464806fa
 
 export type Records = unknown;
 export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList;
@@ -1277,6 +1277,7 @@ export interface DecisionRecord {
   preemption: PreemptionView | null;
   priority: number;
   profile: string;
+  recorded: string;
   refusals: RefusalView[];
   refused_by: string[];
   remedies: RemedyView[];
@@ -4026,6 +4027,7 @@ export interface DecisionView {
   preemption: PreemptionView | null;
   priority: number;
   profile: string;
+  recorded: string;
   refusals: RefusalView[];
   refused_by: string[];
   remedies: RemedyView[];
@@ -4379,6 +4381,7 @@ export interface ExplainedPod {
   priority: number;
   problems: string[];
   profile: string;
+  recorded: string;
   refusals: RefusalView[];
   refused_by: string[];
   remedies: RemedyView[];

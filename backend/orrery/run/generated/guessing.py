@@ -4,8 +4,9 @@ import re
 
 from orrery.apiserver.config import ApiServerConfig
 from orrery.machinery.digits import is_decimal
+from orrery.machinery.generated_names import HASH, SUFFIX, UID, stem_of
 from orrery.machinery.resources import PODS, SERVICES
-from orrery.run.generated.index import HASH, SUFFIX, UID, GeneratedIndex, GeneratedObject, stem_of
+from orrery.run.generated.index import GeneratedIndex, GeneratedObject
 
 # Words that people put at the end of a name, and that look like a random suffix.
 _REAL_WORDS = ("https", "httpd", "mssql", "pgsql", "smtps", "sshfs", "tmpfs")

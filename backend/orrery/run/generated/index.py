@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orrery.etcd.events import EtcdApplied
-from orrery.kernel.randomness import NAME_ALPHABET
+from orrery.machinery.generated_names import SUFFIX, UID, stem_of
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import EVENTS, LEASES, PERSISTENTVOLUMES, PODS, SERVICES, Resource
 from orrery.run.facts.objects.stored import Objects, Stored
@@ -14,10 +14,7 @@ from orrery.run.facts.objects.stored import Objects, Stored
 MOST_REMEMBERED = 2_000  # of families, and of the names of deleted objects
 SHORTEST_ID = 8  # characters of a container's id by which it is found
 
-SUFFIX, HASH = f"[{NAME_ALPHABET}]{{5}}", "[4-9bcdf]{6,10}"
-UID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 _HASH_LABELS = ("pod-template-hash", "controller-revision-hash", "controller.kubernetes.io/hash")
-_GENERATED_END = re.compile(rf"(?:{UID}|{HASH}-{SUFFIX}|{HASH}|{SUFFIX})$")
 
 
 @dataclass(slots=True, eq=False)
@@ -48,11 +45,6 @@ class GeneratedObject:
             any(dig(each, "restartCount") for each in statuses) and "restarted",
         )
         return " ".join(str(each) for each in marks if each)
-
-
-def stem_of(name: str) -> str:
-    """A name without its generated end: "app-" of "app-7d9f8c6b5-4ctwx"."""
-    return _GENERATED_END.sub("", name)
 
 
 class GeneratedIndex:

@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orrery.run.generated.index import HASH, SHORTEST_ID, SUFFIX
+from orrery.machinery.generated_names import HASH, SUFFIX
+from orrery.run.generated.index import SHORTEST_ID
 
 _IPV4, _IPV6 = r"\d{1,3}(?:\.\d{1,3}){3}(?!\d)", r"(?:[0-9a-f]{1,4}:){1,7}:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4}"
 _WORD = re.compile(rf"%[0-9A-F]{{2}}|{_IPV4}|{_IPV6}|[a-z0-9]+(?:-+[a-z0-9]+)*")

@@ -56,6 +56,7 @@ def scheduling_decision(pod: PodInfo, decision: Decision, attempts: int = 1, beg
         preemption=decision.preemption,
         nominated=decision.nominated,
         profile=pod.scheduler_name,
+        recorded=decision.recorded,
     )
 
 

@@ -10,7 +10,7 @@ from typing import Any, Literal, NamedTuple
 from orrery.kernel import localized
 from orrery.records.texts import localize
 from orrery.records.time import BranchView
-from orrery.run.documents import difference
+from orrery.run.documents import ReplayResult, difference
 from orrery.run.release import release
 from orrery.runner.protocol import CLIENT_S
 from orrery.runner.recording_files import last_state
@@ -241,11 +241,12 @@ class Branch:
     def begin(self, opened: dict[str, Any]) -> None:
         """Makes it ready: its run has reached its last instant. `opened` is what the process said."""
         self.recovery.note_near_end()
-        self.begun_ns, self.now_ns, self.digest = opened["begun_ns"], opened["now_ns"], opened["digest"][:12]
+        replayed = ReplayResult.model_validate_json(opened["replayed"])
+        self.begun_ns, self.now_ns, self.digest = opened["begun_ns"], opened["now_ns"], replayed.digest[:12]
         header, known = self.folder.header(), opened["saved_digest"]
         is_old = header.run.version != release()
         differs = difference(
-            header.run.model_copy(update={"digest": known or ("unknown" if is_old else "")}), opened["digest"]
+            header.run.model_copy(update={"digest": known or ("unknown" if is_old else "")}), replayed
         )
         self.status.note_opened(differs, has_digest=bool(known))
         self.feed = Feed(self.connection, opened["id"], is_for_one=bool(self.owner))

@@ -11,6 +11,7 @@ from pathlib import Path
 from time import time_ns
 from typing import NamedTuple
 
+from orrery.runner.placement_file import PLACEMENTS, text_of
 from orrery.runner.private_files import create_file, make_folder, replace_file, write_all
 from orrery.runner.recording_files import GROWING, PACKED, chapters_in
 from orrery.runner.run_folder import RunFolder
@@ -51,7 +52,8 @@ def pack(folder: RunFolder) -> RunFiles:
                 names.append(name)
     else:
         names.append(UNFINISHED)
-    return RunFiles(folder.id, {name: (folder.path / name).read_bytes() for name in names}, sizes)
+    files = {name: (folder.path / name).read_bytes() for name in names}
+    return RunFiles(folder.id, files | {PLACEMENTS: text_of(folder.placements())}, sizes)
 
 
 def unpack(packed: RunFiles, parent: Path) -> Path:
@@ -74,12 +76,12 @@ class Written:
         self._path = path
         self._empty = dict(packed.sizes)
         self._sizes = packed.sizes | {name: len(data) for name, data in packed.files.items()}
-        self._position = packed.files.get(POSITION, b"")
+        self._rewritten = {POSITION: packed.files.get(POSITION, b"")}  # files that change as a whole
         self._changed_ns = 0  # when the recording's folder had changed at the last look; 0: look again
 
     def forget(self) -> None:
         """Everything is new again, except what only the server has."""
-        self._sizes, self._position, self._changed_ns = dict(self._empty), b"", 0
+        self._sizes, self._rewritten, self._changed_ns = dict(self._empty), {}, 0
 
     def changes(self) -> list[FileChange]:
         """In such an order that a server which stops between two of them can continue the run."""
@@ -88,17 +90,18 @@ class Written:
         if has_mark and UNFINISHED not in self._sizes:
             self._sizes[UNFINISHED] = 0
             found.append(FileChange(UNFINISHED, 0, b""))
-        later = [*self._new_position(), *self._recorded()]  # read first, so that the journal has all their inputs
+        # These are read first, so that the journal has all their inputs.
+        later = [*self._new_content(PLACEMENTS), *self._new_content(POSITION), *self._recorded()]
         found += [*self._grown(JOURNAL), *later]
         if not has_mark and self._sizes.pop(UNFINISHED, None) is not None:
             found.append(FileChange(UNFINISHED, 0, None))
         return found
 
-    def _new_position(self) -> Iterator[FileChange]:
-        position = (self._path / POSITION).read_bytes() if (self._path / POSITION).exists() else b""
-        if position != self._position:
-            self._position = position
-            yield FileChange(POSITION, 0, position)
+    def _new_content(self, name: str) -> Iterator[FileChange]:
+        content = (self._path / name).read_bytes() if (self._path / name).exists() else b""
+        if content != self._rewritten.get(name, b""):
+            self._rewritten[name] = content
+            yield FileChange(name, 0, content)
 
     def _recorded(self) -> Iterator[FileChange]:
         folder = self._path / RECORDING
@@ -139,7 +142,7 @@ def write(folder: Path, change: FileChange) -> None:
         path.unlink(missing_ok=True)
         return
     make_folder(path.parent)
-    if path.name.endswith(PACKED):
+    if path.name.endswith(PACKED) or change.name == PLACEMENTS:
         replace_file(path, change.data)
         return
     descriptor = os.open(path, os.O_WRONLY | os.O_CREAT, 0o600)

@@ -36,12 +36,12 @@ class BootedAhead:
 
     def _has(self, document: RunDocument) -> bool:
         run = self._run
-        wanted = (document.seed, document.epoch_s, document.cluster())
-        return run is not None and (run.seed, run.kernel.epoch_s, run.config) == wanted
+        wanted = (document.seed, document.epoch_s, document.cluster(), document.to_restore().restored)
+        return run is not None and (run.seed, run.kernel.epoch_s, run.config, run.kernel.choices.recorded) == wanted
 
 
 def _kept_main(data: Path) -> RunDocument | None:
     for path in sorted(data.glob(f"runs/*/{SERVER}")):
         with suppress(OSError, ValueError):  # the server tells about damage
-            return RunFolder(path.parent).header().run
+            return RunFolder(path.parent).outline_with_placements()
     return None

@@ -67,7 +67,10 @@ def _replayed(
     is_late: Callable[[], bool],
 ) -> tuple[Grade, list[AmbiguousWord]]:
     try:
-        simulation = Simulation(handed.seed, cluster_of(exercise.start.cluster), epoch_s=handed.epoch_s)
+        simulation = Simulation(
+            handed.seed, cluster_of(exercise.start.cluster), epoch_s=handed.epoch_s,
+            placements=handed.placements.for_grading() if handed.placements else None,
+        )
         run, references = ExerciseRun(simulation), simulation.references
         references.choices, references.has_other_names, doubts = choices, differs, ReplayDoubts(simulation)
         for _ in resume(run, exercise, handed):

@@ -15,6 +15,7 @@ from orrery.machinery.encoding.documents import DocumentError, read_json
 from orrery.machinery.yaml import ParseError, parse_json
 from orrery.records.base import Model
 from orrery.run.documents import MAX_DEPTH, InputDocument, RunError, first_error, inflated
+from orrery.run.placements import Placements
 from orrery.run.release import release
 from orrery.teaching.exercises.attempt import RunPlace
 from orrery.teaching.exercises.exercise_run import BEGIN, BLAMED, COPY, DAMAGE, TRIED, TRY, ExerciseRun
@@ -26,9 +27,20 @@ SLICE_NS = 5 * SECOND
 RUNS_ON_S = 60  # after an exam's end, so that a right answer in its last seconds can meet its goal
 
 
+class HandedPlacements(Placements):
+    """Where the Pods of an attempt were placed by the release `version`."""
+
+    version: str = Field(max_length=100)
+
+    def for_grading(self) -> Placements:
+        """Returns what a grader restores. The attempt ends with its replay, so no instant limits that."""
+        return self.to_restore(2 * LONGEST_NS, is_other_release=self.version != release())
+
+
 class HandedAttempt(Model):
     """The inputs of an attempt, with times and steps from its beginning. `met`: the goals that gave points on the
-    student's page; None in the files of earlier releases."""
+    student's page; None in the files of earlier releases. `placements`: only in exams; they count only in a file with
+    a valid signature."""
 
     model_config = ConfigDict(extra="ignore")
 
@@ -39,6 +51,7 @@ class HandedAttempt(Model):
     until_ns: int = Field(ge=0, le=LONGEST_NS)
     until_steps: int = Field(ge=0)
     met: tuple[str, ...] | None = Field(None, max_length=100)
+    placements: HandedPlacements | None = None
 
 
 class HandIn(Model):

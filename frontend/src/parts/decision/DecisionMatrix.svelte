@@ -109,6 +109,7 @@
           <th scope="row" class="node break-anywhere leading-tight" title={row.nodes.join(', ')}>
             {#if wins(row)}<Icon name="star" size={1} fill />{/if}{#if onnode}<button class="name" title={t('sched.toText')} onclick={() => onnode(row.nodes[0]!)}>{nameOf(row)}</button>{:else}<span class="name">{nameOf(row)}</span>{/if}
             {#if ties(row)}<span class="tag tie text-amber">{t('sched.tiedMark')}</span>{/if}
+            {#if wins(row) && decision.recorded === decision.selected}<span class="tag tie text-amber">{t('sched.restoredMark')}</span>{/if}
           </th>
           {#each cellsOf(row) as filter (filter.plugin)}
             {#if filter.place >= filled(row)}<td></td>

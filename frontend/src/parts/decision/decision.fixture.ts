@@ -21,6 +21,7 @@ export function aDecision(more: Partial<DecisionRecord> = {}): DecisionRecord {
     gated: false,
     tied: ['worker-1', 'worker-3'],
     ties: 2,
+    recorded: '',
     message: 'Successfully assigned default/web to worker-3',
     all_nodes: 4,
     evaluated: 4,

@@ -11,6 +11,9 @@ export function stepText(decision: Decided, step: StepName, plugins: string[] | 
       return skipped.length > 0 ? t('sched.say.PreFilter', { skipped: skipped.join(', ') }) : t('sched.say.PreFilter.all');
     }
     case 'Select': {
+      const { recorded } = decision;
+      if (recorded === decision.selected) return t('sched.say.Select.restored', args);
+      if (recorded) return t('sched.say.Select.notRestored', { ...args, recorded });
       if (decision.scorers.length === 0) return t('sched.say.Select.alone', args);
       const total = decision.nodes.find((node) => node.node === decision.selected)?.total ?? 0;
       if (decision.tied.length < 2) return t('sched.say.Select', { ...args, total });

@@ -17,6 +17,7 @@ export function markSentence(mark: Mark): string {
     case 'leader':
       return t(has('term') ? `say.${mark.kind}.term` : `say.${mark.kind}`, args);
     case 'scheduled':
+      if (mark.args['restored']) return t('say.scheduled.restored', args);
       if (Number(mark.args['ties']) > 1) return t('say.scheduled.tie', args);
       return t(has('score') && has('nodes') ? 'say.scheduled.score' : has('node') ? 'say.scheduled.node' : 'say.scheduled', args);
     case 'pod-running':

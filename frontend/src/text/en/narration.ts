@@ -48,6 +48,7 @@ export const narration = {
   'say.eviction.pod': 'Evicting {pod} from {node}.',
   'say.scheduled': 'The scheduler has chosen a node for {subject}.',
   'say.scheduled.node': 'The scheduler places {pod} on {node}.',
+  'say.scheduled.restored': 'The scheduler places {pod} on {node}, restored from the stored run.',
   'say.scheduled.tie':
     'The scheduler places {pod} on {node}, picked at random from {ties} nodes that all scored {score}.',
   'say.scheduled.score':

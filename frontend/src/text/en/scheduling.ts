@@ -46,6 +46,7 @@ export const scheduling = {
   'sched.sumOf': '{raw} → {normalized}',
   'sched.scoreTitle': '{plugin}: raw {raw}, normalized {normalized}, × weight {weight} = {weighted}',
   'sched.tiedMark': 'tied',
+  'sched.restoredMark': 'restored',
   'sched.alone': 'the only node that fits: chosen without scoring',
   'sched.many': '{first} and {count} more',
   'sched.order': 'Order',
@@ -107,6 +108,9 @@ export const scheduling = {
   'sched.say.Sum': 'Scores are multiplied by the plugins’ weights and added up for each node.',
   'sched.say.Select': '{node} has the highest total, {total}.',
   'sched.say.Select.tied': '{count} nodes share the highest total, {total}: {nodes}. One is picked at random: {node}.',
+  'sched.say.Select.restored': 'Restored: the stored run placed this Pod on {node}, so the scores do not decide.',
+  'sched.say.Select.notRestored':
+    'The stored run placed this Pod on {recorded}, which is missing or rejected here, so it goes to {node}.',
   'sched.say.Select.alone': '{node} is the only node that passed, so nothing is scored.',
   'sched.say.PostFilter':
     'PostFilter: no node passed. Preemption looks for nodes where it could make room by evicting lower-priority Pods. It finds {candidates}. The least disruptive choice is {node}, with {count} {count|Pod|Pods} to evict.',

@@ -48,6 +48,7 @@ export const narration = {
   'say.eviction.pod': '{pod}(을/를) {node}에서 축출합니다.',
   'say.scheduled': '스케줄러가 {subject}의 노드를 골랐습니다.',
   'say.scheduled.node': '스케줄러가 {pod}(을/를) {node}에 배정했습니다.',
+  'say.scheduled.restored': '스케줄러가 {pod}(을/를) {node}에 배정했습니다 — 저장된 실행에서 복원',
   'say.scheduled.tie': '스케줄러가 {pod}(을/를) {node}에 배정했습니다 — {score}점으로 동점인 노드 {ties}개 중 무작위 선택',
   'say.scheduled.score': '스케줄러가 {pod}(을/를) {node}에 배정했습니다 — 후보 {nodes}개 중 최고점 {score}',
   'say.unschedulable': '{subject}(을/를) 배정할 수 있는 노드가 없습니다.',

@@ -46,6 +46,7 @@ export const scheduling = {
   'sched.sumOf': '{raw} → {normalized}',
   'sched.scoreTitle': '{plugin}: 원점수 {raw}, 정규화 {normalized}, 가중치 {weight}(을/를) 곱해 {weighted}',
   'sched.tiedMark': '동점',
+  'sched.restoredMark': '복원됨',
   'sched.alone': '통과한 노드가 하나뿐이라 점수 없이 선택',
   'sched.many': '{first} 외 {count}개',
   'sched.order': '정렬',
@@ -105,6 +106,9 @@ export const scheduling = {
   'sched.say.Sum': '점수에 플러그인의 가중치를 곱해 노드별로 더합니다.',
   'sched.say.Select': '{node}의 합계가 {total}점으로 가장 높습니다.',
   'sched.say.Select.tied': '노드 {count}개({nodes})가 {total}점으로 동점이라 무작위로 {node}(을/를) 골랐습니다.',
+  'sched.say.Select.restored': '복원됨: 저장된 실행에서 이 Pod가 {node}에 배치되었으므로 점수로 정하지 않습니다.',
+  'sched.say.Select.notRestored':
+    '저장된 실행에서는 이 Pod가 {recorded}에 배치되었지만, 여기서는 그 노드가 없거나 필터를 통과하지 못해 {node}에 배치합니다.',
   'sched.say.Select.alone': '통과한 노드가 {node} 하나뿐이라 점수를 매기지 않습니다.',
   'sched.say.PostFilter': 'PostFilter: 통과한 노드가 없어, 우선순위가 낮은 Pod를 축출해 자리를 만들 노드를 찾습니다. 후보 {candidates}개 중 {node}의 비용이 가장 적습니다(Pod {count}개).',
   'sched.say.Nominated': 'Pod는 {node}에 지명되어, 축출된 Pod가 사라질 때까지 기다립니다.',

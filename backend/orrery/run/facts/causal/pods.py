@@ -105,7 +105,12 @@ class PodRules:
         name = pod_name(pod.name)
         if event.selected is not None:
             parts: dict[str, Any] = {"node": event.selected, "pod": name, "count": event.feasible}
-            if event.ties > 1:
+            if event.is_restored:
+                text = localized(
+                    "placed {pod} on {node}, restored from the stored run",
+                    "저장된 실행에서 복원해 {node}에 {pod}(을/를) 배정했습니다", **parts,
+                )
+            elif event.ties > 1:
                 text = localized(
                     "chose {node} for {pod} at random in a {count}-way tie",
                     "동점인 노드 {count}개 중 무작위로 {node}에 {pod}(을/를) 배정했습니다",

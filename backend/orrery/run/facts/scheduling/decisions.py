@@ -85,7 +85,7 @@ def _shared_fields(event: SchedulingDecision, profile: SchedulerStarted | None) 
         "requests": tuple(Amount(resource=name, amount=amount) for name, amount in event.requests),
         "constraints": tuple(ConstraintView(field=name, text=text) for name, text in event.constraints),
         "selected": event.selected, "failed": event.failed, "tied": event.tied, "ties": event.ties,
-        "message": event.message,
+        "recorded": event.recorded, "message": event.message,
         "all_nodes": event.all_nodes, "evaluated": event.evaluated, "feasible": event.feasible,
         "filters": filters, "scorers": _scorers(event, profile),
         "refusals": tuple(_refusal(each, in_advance) for each in event.refusals),

@@ -189,7 +189,7 @@ class Marks:
         total = next((node.total for node in event.nodes if node.node == event.selected), None)
         self._mark(
             event.time_ns, event.flow, "scheduled", event.pod, node=event.selected, score=total or 0,
-            nodes=event.feasible, ties=event.ties,
+            nodes=event.feasible, ties=event.ties, restored=int(event.is_restored),
         )
 
     def _phase(self, event: BindingPhase) -> None:

@@ -89,7 +89,9 @@ def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
 
 
 def _choice(decision: SchedulingDecision, node: str, scored: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
-    if decision.ties > 1:
+    if decision.is_restored:
+        label = localized("restored", "복원됨")
+    elif decision.ties > 1:
         tied = tuple(NodeResult(node=each) for each in sorted({*decision.tied, node}))
         yield DecisionPart("lot", {"nodes": tied, "node": node})
         label = localized("random pick", "무작위 선택")

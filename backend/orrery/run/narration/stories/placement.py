@@ -189,7 +189,13 @@ def _score(sources: StorySources, event: SchedulingDecision, node: str) -> StepT
     plugins = [*deciding_scores(node, scored)] if any(each.node == node for each in scored) else []
     background = _ON_SCORES
     sentence: str
-    if event.ties > 1:
+    if event.is_restored:
+        sentence = localized(
+            "The Pod goes to {node}, as it did in the stored run. This decision was restored, not made by the scores.",
+            "Pod는 저장된 실행에서처럼 {node}에 배치됩니다. 점수로 정한 것이 아니라 복원한 결정입니다.",
+            node=short(node),
+        )
+    elif event.ties > 1:
         sentence = localized(
             "{count} workers tie for the highest score, so the scheduler picks one at random: {node}.",
             "워커 {count}개가 최고 점수로 동점이어서 스케줄러가 무작위로 {node}(을/를) 고릅니다.",

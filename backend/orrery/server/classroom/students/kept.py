@@ -30,7 +30,7 @@ from orrery.server.classroom.students.prepared import PreparedCluster
 from orrery.server.classroom.students.results import AttemptResult, EarlierResults
 from orrery.system.files import remove_file
 from orrery.teaching.exercises.attempt import RunPlace
-from orrery.teaching.exercises.hand_in import LONGEST_NS, HandedAttempt, handed_from
+from orrery.teaching.exercises.hand_in import LONGEST_NS, HandedAttempt, HandedPlacements, handed_from
 from orrery.teaching.exercises.progress import AttemptProgress
 
 PROGRESS, HANDED = "progress.json", "handed.json"
@@ -202,7 +202,11 @@ class KeptAttempt:
         inputs = [item for item in self.folder.inputs() if item.time_ns <= run.until_ns]
         until = self.progress.passed_at or RunPlace(run.until_ns, run.until_steps, len(inputs))
         met = () if self.progress.has_broken_rule else self.progress.met
-        return handed_from(inputs, until, seed=run.seed, epoch_s=run.epoch_s, met=met)
+        handed = handed_from(inputs, until, seed=run.seed, epoch_s=run.epoch_s, met=met)
+        if not self.key.exam:
+            return handed
+        placements = HandedPlacements(version=run.version, **dict(self.folder.placements()))
+        return handed.model_copy(update={"placements": placements})
 
 
 class KeptAttempts:

@@ -120,7 +120,9 @@ def _totals(decision: SchedulingDecision, nodes: list[NodeVerdict]) -> Bars:
                 start += points[plugin]
         wins = node.node == decision.selected
         result = str(node.total)
-        if wins and decision.ties > 1:
+        if wins and decision.is_restored:
+            result = localized("{total} restored", "{total} 복원됨", total=result)
+        elif wins and decision.ties > 1:
             result = localized("{total} random pick", "{total} 무작위 선택", total=result)
         elif wins:
             result = localized("{total} wins", "{total} 선택", total=result)
