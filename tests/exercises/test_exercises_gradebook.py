@@ -1,6 +1,7 @@
-"""`orrery grade`: the best attempt, limits, work that could not be checked, copies, and the CSV for gradebooks."""
+"""`orrery grade`: the best attempt, limits, work that could not be checked, copies, its files, and signatures."""
 
 import csv
+import json
 import os
 from concurrent.futures import Future
 from concurrent.futures.process import BrokenProcessPool
@@ -10,9 +11,11 @@ import pytest
 from class_lab import TEXT, played
 
 from orrery.cli.application import run as orrery
-from orrery.run.documents import InputDocument, to_text
+from orrery.run.documents import InputDocument, to_code, to_text
+from orrery.server.classroom.hand_in_key import KEY_FILE, own_key
 from orrery.teaching.exercises.grading import Grade
-from orrery.teaching.exercises.hand_in import LONGEST_NS, HandedAttempt, HandIn
+from orrery.teaching.exercises.hand_in import LONGEST_NS, HandedAttempt, HandIn, parse_hand_in
+from orrery.teaching.exercises.signatures import signed, verify
 from orrery.teaching.lessons.library import built_in_exams
 
 NOTHING, HALF, WHOLE, DOUBTFUL, SLOW = range(5)
@@ -194,3 +197,144 @@ def test_built_in_exercises_are_set_by_their_ids_or_by_being_begun(replays, caps
 def test_a_csv_that_would_lose_something_is_refused_before_grading(replays, capsys, book):
     assert orrery(["grade", write("ann", WHOLE), "--ray", "here", "--csv", "all.csv", "--gradebook", book]) != 0
     assert f"--gradebook {book}" in capsys.readouterr().err and not replays
+
+
+def test_the_total_is_that_of_the_exercises_in_the_table(replays, capsys):
+    write("ann", attempt(1, exercise="bad-rollout"), attempt(1, exercise="blocked-drain"))
+    assert grade("ann", write("bob", attempt(2, exercise="least-privilege")), lesson=()) == 0
+    head = capsys.readouterr().out.splitlines()[0]
+    assert f" of {sum(int(row[2]) for row in rows('all.csv')[1:])} " in head
+
+
+@pytest.mark.parametrize("option", ["--csv", "--gradebook"])
+@pytest.mark.parametrize("name", ["ann.json", "ann.txt"])
+def test_a_forgotten_name_does_not_overwrite_the_first_hand_in(replays, capsys, option, name):
+    before = Path(write(name, WHOLE)).read_bytes()
+    assert orrery(["grade", "--lesson", "scale.yaml", "--ray", "here", option, name, write("bob.json", WHOLE)]) == 2
+    assert f"the name of a CSV file after {option}" in capsys.readouterr().err and Path(name).read_bytes() == before
+
+
+@pytest.mark.parametrize(("option", "content"), [
+    ("--csv", "id,name\n1,Ann\n"), ("--gradebook", "id,name,code\n1,Ann,BCDF\n"), ("--csv", "id,name,total,note\n"),
+])
+def test_a_csv_of_another_kind_is_not_replaced(replays, option, content):
+    Path("other.csv").write_text(content)
+    assert orrery(["grade", write("ann", WHOLE), "--ray", "here", option, "other.csv"]) == 2
+    assert Path("other.csv").read_text() == content and not replays
+
+
+@pytest.mark.parametrize("source", ["hand-isn", "hand-isn/*.json", "empty"])
+def test_nothing_is_written_without_a_readable_hand_in(replays, capsys, source):
+    Path("empty").mkdir()
+    assert grade(write("ann", WHOLE)) == 0
+    before = {path: path.read_bytes() for path in Path().glob("*.csv")}
+    assert grade(source) == orrery(["grade", source]) == 1
+    assert {path: path.read_bytes() for path in Path().glob("*.csv")} == before
+    printed = capsys.readouterr().err
+    assert f"{source}: " in printed and "nothing was written" in printed
+
+
+def test_a_folder_is_graded_with_its_subfolders(replays, capsys):
+    Path("in/bob").mkdir(parents=True)
+    write("in/ann.json", WHOLE)
+    write("in/bob/renamed", HALF)
+    for name in ("in/cut.json", "in/cat.pdf", "in/.DS_Store"):
+        Path(name).write_text("{")
+    for _ in range(2):
+        assert orrery(["grade", "in", "--lesson", "scale.yaml", "--ray", "here", "--csv", "in/all.csv"]) == 1
+        points = {Path(row[1]).name: row[2] for row in rows("in/all.csv")[1:]}
+        assert points == {"ann.json": "3", "cut.json": "", "renamed": "1"}
+    printed = capsys.readouterr().err
+    assert "cat.pdf" in printed and "DS_Store" not in printed
+
+
+# -- signatures
+
+QUIZ = ("--lesson", "quiz.yaml")
+PASTED = 'echo \'{"a":\u00a01}\' ```\u00a0 # 한글'  # what the reader of manifests would tidy up
+
+
+@pytest.fixture
+def key(monkeypatch, tmp_path):
+    """The key in the default data folder, and an exam."""
+    parts = "[{title: All, minutes: 5, steps: [{exercise: scale.yaml}]}]"
+    Path("quiz.yaml").write_text(f"format: lesson/1\ntitle: Quiz\nexam: true\nparts: {parts}\n")
+    Path("orrery").mkdir()
+    monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
+    return own_key(Path("orrery"))
+
+
+def of_the_exam(key, seed=HALF):
+    typed = InputDocument(steps=0, time_ns=1, kind="terminal-line", payload={"text": PASTED, "factor": 1e-7})
+    handed = attempt(seed).model_copy(update={"inputs": (typed,)})
+    made = HandIn(orrery="hand-in/1", name="김하나", student_id="71", exam="Quiz", sitting=1, attempts=(handed,))
+    return signed(made, key)
+
+
+def test_a_signed_file_is_verified_in_any_layout_and_as_a_link(replays, capsys, key):
+    made = of_the_exam(key)
+    Path("saved").write_text(to_text(made), encoding="utf-8")
+    Path("notepad").write_text(to_text(made), encoding="utf-16", newline="\r\n")
+    Path("sorted").write_text(json.dumps(json.loads(to_text(made)), indent=8, sort_keys=True), encoding="utf-8-sig")
+    assert grade("saved", "notepad", "sorted", f"http://localhost/#/hand-in/{to_code(made)}", lesson=QUIZ) == 0
+    printed = capsys.readouterr().out
+    assert printed.count(" verified ") == 4 and str(Path("orrery", KEY_FILE)) in printed
+    assert rows("book.csv")[1][2] == "1" and "unverified" not in rows("book.csv")[1][-1]
+
+
+@pytest.mark.parametrize("change", [
+    {"name": "Bob"}, {"student_id": "72"}, {"exam": "Mock"}, {"sitting": 2}, {"runs_on_s": 60}, {"version": "1.0.0"},
+    {"attempts": [attempt(WHOLE).model_dump()]}, {"added": 1},
+], ids=lambda change: next(iter(change)))
+def test_an_edited_file_earns_nothing_even_if_unverified_files_are_allowed(replays, key, change):
+    Path("edited").write_text(json.dumps(json.loads(to_text(of_the_exam(key))) | change))
+    assert grade("edited", "--allow-unverified", lesson=QUIZ) == 1 and not replays
+    assert rows("all.csv")[1][2] == "0" and "changed after" in rows("all.csv")[1][-1]
+    assert rows("book.csv")[1][2] == ""
+
+
+@pytest.mark.parametrize("version", ["1.0.0+bf59fb4604af", "9.0.0"])
+def test_practice_that_claims_to_be_an_exam_earns_nothing_with_the_key_and_is_unverified_without(
+    replays, capsys, key, version
+):
+    write("forged", WHOLE, exam="Quiz", sitting=1, version=version)
+    assert grade("forged", lesson=QUIZ) == 1 and "--allow-unverified" in capsys.readouterr().out
+    assert (rows("all.csv")[1][2], rows("book.csv")[1][2]) == ("0", "")
+
+    def check_unverified(*options):
+        assert grade("forged", *options, lesson=QUIZ) == 0 and "unverified" in capsys.readouterr().out.splitlines()[1]
+        assert all(rows(name)[1][2] == "3" and "unverified" in rows(name)[1][-1] for name in ("all.csv", "book.csv"))
+
+    check_unverified("--allow-unverified")
+    Path("orrery", KEY_FILE).unlink()
+    check_unverified()
+
+
+@pytest.mark.parametrize("options", [(), ("--allow-unverified",)])
+def test_an_unsigned_file_does_not_displace_a_students_signed_one(replays, key, options):
+    Path("own").write_text(to_text(of_the_exam(key)), encoding="utf-8")
+    grade(write("forged", WHOLE, exam="Quiz", student_id="71"), "own", *options, lesson=QUIZ)
+    assert rows("book.csv")[1][:3] == ["71", "김하나", "1"]
+
+
+def test_the_key_of_another_data_folder_can_be_given(replays, capsys, key):
+    Path("course").mkdir()
+    Path("own").write_text(to_text(of_the_exam(own_key(Path("course")))), encoding="utf-8")
+    assert grade("own", lesson=QUIZ) == 1 and "a different key" in capsys.readouterr().out
+    for options in (("--data", "course"), ("--key", f"course/{KEY_FILE}")):
+        assert grade("own", *options, lesson=QUIZ) == 0 and str(Path("course", KEY_FILE)) in capsys.readouterr().out
+    for options in (("--data", "coarse"), ("--key", "absent"), ("--key", "scale.yaml")):
+        assert grade("own", *options, lesson=QUIZ) == 2 and options[1] in capsys.readouterr().err
+
+
+def test_practice_needs_no_signature(replays, capsys, key):
+    assert grade(write("ann", WHOLE)) == 0 and "verified" not in capsys.readouterr().out
+
+
+def test_every_later_release_verifies_this_signature():
+    """The file lacks fields that have defaults, and has one that this release does not know."""
+    text = """{
+        "orrery": "hand-in/1", "name": "김하나", "later": [1.5, null], "attempts": [],
+        "signature": "66687aad:e73572225a20adbc4f2be336c31776a1a13494ed01cb0988e0d1aabaa0133e6a"
+    }"""
+    assert verify(parse_hand_in(text)[1], bytes(32)) == "verified"

@@ -7,6 +7,7 @@ lesson_service  carries out the state machine's effects
 views           what the class is told, and what only the presenter is
 script          all of a lesson, for a page that plays it by itself
 library         the lessons that can be started
+releases        which of the lecturer's own lessons students may study
 preparing       records sections in the background; `section_cache` keeps them on the disk
 recorders       the processes that record them
 live_copy       a live run at the moment of a prepared step

@@ -7,4 +7,4 @@
   let { open = $bindable() }: { open: boolean } = $props();
 </script>
 
-<HandInDialog exam={attempts.examOf(exercise.record?.exercise ?? '')?.id} bind:open />
+<HandInDialog exam={(attempts.ended ?? attempts.examOf(exercise.record?.exercise ?? ''))?.id} bind:open />

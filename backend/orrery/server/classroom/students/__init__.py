@@ -14,5 +14,6 @@ browsers          attempts that run in students' browsers; `claims` checks what 
 exam_service      begins, ends and closes exams
 exams             each student's clock in an exam; `exam_files`: copies of the exams that were begun
 class_list        reads the lecturer's list of students
+presenting        keeps private tasks out of the presenter's view that the class follows
 overview          the list for a student, and the roster for the presenter
 """
