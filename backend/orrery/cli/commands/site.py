@@ -26,21 +26,32 @@ def command(folder: Path, lessons: tuple[Path, ...], wanted: str, empty: bool, c
 
     The first build also simulates all lessons and scenes, which takes a few minutes.
 
+    A site is public, so it cannot include an exam. The solutions and cheats of your exercises are left out, and so are
+    the notes of a lesson that has explanations.
+
     To update a site, run the same command again. To try it: python -m http.server --directory DIR
     """
     from orrery.cli.preparation import prepare
     from orrery.cluster import BootFailure
     from orrery.run.documents import new_run
-    from orrery.server.classroom.library import LessonLibrary
+    from orrery.server.classroom.library import LessonLibrary, id_of
     from orrery.site.browser.settings import SiteSettings
     from orrery.site.build.building import build_site
     from orrery.site.build.parts import SiteError
     from orrery.site.build.prepared import lesson_files
+    from orrery.teaching.exercises.publishing import without_notes, without_solutions
 
     run = new_run(seed, read_config(config), 0)
-    settings = SiteSettings(run=run, lessons=tuple(map(checked_lesson, lessons)), demo=not empty)
-    library = LessonLibrary(settings.lessons)
-    ids = [*(name for name in library.own() if name not in library.own_exams()), *_built_in(wanted)]
+    own = [checked_lesson(path) for path in lessons]
+    for path, lesson in zip(lessons, own, strict=True):
+        if lesson.exam:
+            raise click.ClickException(
+                f"{path} is an exam, and every visitor can read a site's files: hold it with 'orrery serve --class'."
+            )
+    published = tuple(without_notes(without_solutions(lesson)) for lesson in own)
+    settings = SiteSettings(run=run, lessons=published, ids=tuple(map(id_of, own)), demo=not empty)
+    library = LessonLibrary(settings.lessons, settings.ids)
+    ids = [*(name for name, lesson in library.own().items() if lesson.is_taught), *_built_in(wanted)]
     try:
         size = build_site(
             folder, settings, lambda text: click.echo(text, err=True), lambda: lesson_files(library, ids, seed, prepare)

@@ -67,7 +67,8 @@ class BrowserServer:
             run_memory=TAB_BYTES, demo=given.demo,
         )
         classroom, cache = ClassroomFile(data / "lessons.json"), SectionCache(data.with_name("sections"), CACHE_BYTES)
-        self._lessons = LessonService(manager, LessonLibrary(given.lessons), classroom, has_class=False, cache=cache)
+        library = LessonLibrary(given.lessons, given.ids)
+        self._lessons = LessonService(manager, library, classroom, has_class=False, cache=cache)
         own = StudentExercises(manager, self._lessons, student, data / "exercises") if student else None
         self._exercises = own or ExerciseService(manager, self._lessons)
         self._app = create_api(

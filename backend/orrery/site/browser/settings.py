@@ -7,15 +7,16 @@ from orrery.teaching.lessons.format import Lesson
 
 class SiteSettings(Model):
     """A site's settings. `run`: the seed and cluster with which a visitor begins. `lessons`: besides built-in ones.
-    `demo`: that cluster has the shop."""
+    `ids`: their ids, which are those of the whole lessons. `demo`: that cluster has the shop."""
 
     run: RunDocument
     lessons: tuple[Lesson, ...] = ()
+    ids: tuple[str, ...] = ()
     demo: bool = False
 
     def text(self) -> str:
         lessons = ",".join(map(lesson_json, self.lessons))
-        return f'{{"run":{self.run.model_dump_json()},"lessons":[{lessons}],"demo":{str(self.demo).lower()}}}'
+        return f'{self.model_dump_json(exclude={"lessons"}).removesuffix("}")},"lessons":[{lessons}]}}'
 
 
 def lesson_json(lesson: Lesson) -> str:

@@ -6,10 +6,12 @@
     manual/            the manual, with a list of its files that tells them from those of the user
     files-HASH/        everything else, so that a page never mixes files of two versions
 
-An update keeps the folder of the version before it, for pages that are still open.
+An update keeps the folder of the version before it, for pages that are still open, unless that has a lesson or a
+cluster which the update withdraws.
 """
 
 import hashlib
+import json
 import os
 import re
 import shutil
@@ -21,15 +23,17 @@ from jinja2 import Environment, FileSystemLoader, select_autoescape
 from orrery import __version__
 from orrery.server.web.manual.rendering import manual_files
 from orrery.server.web.page import TEMPLATES, bundle, static_folder
-from orrery.site.browser.settings import SiteSettings
+from orrery.site.browser.settings import SiteSettings, lesson_json
 from orrery.site.build.licences import OF_THE_PAGE, licences
 from orrery.site.build.opening import opening
 from orrery.site.build.packs import Files
 from orrery.site.build.parts import Say, SiteError, check_programs, site_parts
 from orrery.site.build.prepared import STEPS
 from orrery.site.build.worker_files import worker_files
+from orrery.system.files import move
 
 INDEX, SERVICE_WORKER, LICENCES = "index.html", "service-worker.js", "licences.txt"
+OPENING = "opening.json"  # the first file that is written into the folder of a version
 MANUAL, MANUAL_LISTING = "manual", "orrery-files.txt"
 ONLY_ONLINE = ".py"  # some hosts refuse to serve such examples, and the service worker would then keep nothing
 VERSION = re.compile(r"files-[0-9a-f]{12}")
@@ -46,33 +50,66 @@ def build_site(folder: Path, settings: SiteSettings, say: Say, lessons: Callable
     if page is None or not (static / OF_THE_PAGE).exists():
         raise SiteError("the browser bundle is not built: run 'make setup', or install Orrery with 'pip install .'")
     first_seconds = opening(settings.run, demo=settings.demo)
-    files = {"opening.json": first_seconds} | worker_files(settings, say) | _page_files(static, say)
+    files = {OPENING: first_seconds} | worker_files(settings, say) | _page_files(static, say)
     files |= lessons()
     templates = Environment(loader=FileSystemLoader([OWN_TEMPLATES, TEMPLATES]), autoescape=select_autoescape())
     sources = [path.read_bytes() for path in sorted((*OWN_TEMPLATES.iterdir(), *TEMPLATES.iterdir()))]
-    manual = _write_manual(folder / MANUAL, say)
-    version = f"files-{hashlib.sha256(b''.join((*sources, *files.values(), *manual.values()))).hexdigest()[:12]}"
+    contents = b"".join((*sources, *files.values(), *manual_files().values()))
+    version = f"files-{hashlib.sha256(contents).hexdigest()[:12]}"
     index = templates.get_template("site.html").render(bundle=page, version=__version__, files=f"./{version}")
     files[INDEX] = index.encode()
-    _write(folder / version, files)
-    (folder / LICENCES).write_bytes(files[LICENCES])
+    _publish(folder, version, files)
+    _remove_old_versions(folder, version, earlier, settings)
+    manual = _write_manual(folder / MANUAL, say)
     (folder / ".nojekyll").touch()  # GitHub Pages would leave out names that begin with "_"
     worker = templates.get_template(SERVICE_WORKER).render(
         version=version, names=sorted(name for name in files if not name.startswith(STEPS)), steps=STEPS,
         manual=sorted(f"{MANUAL}/{name}" for name in manual if not name.endswith(ONLY_ONLINE)),
     )
-    (folder / SERVICE_WORKER).write_text(worker, encoding="utf-8")
-    (folder / INDEX).write_text(index, encoding="utf-8")
-    for path in folder.iterdir():
-        if VERSION.fullmatch(path.name) and earlier != version and path.name not in (version, earlier):
-            shutil.rmtree(path)
+    _write(folder, {LICENCES: files[LICENCES], SERVICE_WORKER: worker.encode()})
     return sum(map(len, (*files.values(), *manual.values())))
 
 
+def _publish(folder: Path, version: str, files: Files) -> None:
+    """Writes a version, and then switches the site to it. If that fails, the site stays as it was."""
+    is_new = not (folder / version).exists()
+    try:
+        _write(folder / version, files)
+        _write(folder, {INDEX: files[INDEX]})
+    except BaseException:
+        if is_new:
+            shutil.rmtree(folder / version, ignore_errors=True)
+        raise
+
+
+def _remove_old_versions(folder: Path, version: str, earlier: str, settings: SiteSettings) -> None:
+    for path in folder.iterdir():
+        is_old = VERSION.fullmatch(path.name) and path.name != version and (path / OPENING).is_file()
+        if is_old and not (earlier in (version, path.name) and _is_still_published(path, settings)):
+            shutil.rmtree(path)
+
+
+def _is_still_published(version: Path, settings: SiteSettings) -> bool:
+    """Whether the new `settings` have the cluster and all the lessons of a version, exactly as they were."""
+    try:
+        old = SiteSettings.model_validate_json(json.loads((version / "start.json").read_bytes())["settings"])
+    except (OSError, ValueError, LookupError):
+        return False
+    lessons = set(map(lesson_json, settings.lessons))
+    return old.run.config == settings.run.config and lessons.issuperset(map(lesson_json, old.lessons))
+
+
 def _write(folder: Path, files: Files) -> None:
+    """Replaces each file in one step."""
     for name, data in files.items():
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_bytes(data)
+        path = folder / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        draft = path.with_name(f".orrery-{path.name}")
+        try:
+            draft.write_bytes(data)
+            move(draft, path)
+        finally:
+            draft.unlink(missing_ok=True)
 
 
 def _write_manual(folder: Path, say: Say) -> Files:
@@ -107,6 +144,8 @@ def _earlier_version(folder: Path) -> str:
     if not os.access(above, os.W_OK):
         raise SiteError(f"{above} is not writable: choose another folder")
     if not (folder / INDEX).exists():
+        if in_the_way := next((name for name in (SERVICE_WORKER, LICENCES) if (folder / name).exists()), None):
+            raise SiteError(f"{folder} contains a {in_the_way} that is not part of a site: choose another folder")
         return ""
     found = re.search(f'data-site="./({VERSION.pattern})/"', (folder / INDEX).read_text("utf-8", errors="replace"))
     if found is None:
