@@ -92,6 +92,7 @@ def check(file: Path, seeds: int) -> int:
     code is 1 if there is a mistake.
     """
     from orrery.cli.lesson_check import check_lesson, mistakes_without_playing
+    from orrery.teaching.exercises.publishing import public_tasks_warning
     from orrery.teaching.lessons.format import in_both
     from orrery.teaching.lessons.reading import LessonError
 
@@ -100,6 +101,8 @@ def check(file: Path, seeds: int) -> int:
     except LessonError as error:
         click.echo("\n".join(f"{file}: {mistake.sentence}" for mistake in error.mistakes))
         return 1
+    if public := public_tasks_warning(read.lesson):
+        click.echo(f"{file}: warning: {public}")
     if not seeds:
         found = sorted(read.mistake(place, text) for place, text in mistakes_without_playing(read.lesson))
         click.echo("\n".join(f"{file}: {mistake.sentence}" for mistake in found) or f"{file} is well formed.")
