@@ -2,7 +2,8 @@
 
 import re
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from io import BytesIO
 from pathlib import Path
 from typing import NamedTuple
 
@@ -12,6 +13,7 @@ from orrery.kernel import Input, localized
 from orrery.run.documents import InputDocument
 from orrery.runner.checksums import checked, has_checksum, with_checksum
 from orrery.runner.damage import clock_text, joined
+from orrery.runner.unsaved_actions import UnsavedActions
 
 NAMED_GAPS = 3  # in a message
 
@@ -103,23 +105,24 @@ def line_of(item: Input | InputDocument) -> bytes:
     return with_checksum(orjson.dumps(action)) + b"\n"
 
 
-def lines_in(path: Path) -> Iterator[JournalLine]:
+def lines_in(path: Path, unsaved: UnsavedActions | None = None) -> Iterator[JournalLine]:
     """All lines, without an incomplete end, which a crash may leave before the action was answered."""
     if path.parent.exists() and not path.exists():  # the position says how many actions it had
         return
     with path.open("rb") as file:
-        for text in file:
+        texts = file if unsaved is None or unsaved.is_in(path) else BytesIO(file.read(unsaved.offset) + unsaved.data)
+        for text in texts:
             line = _intact(text.rstrip())
             yield from (line,) if line is not None else _pieces(text)
 
 
-def summary_of(path: Path, expected: int) -> JournalSummary:
+def summary_of(lines: Iterable[JournalLine], expected: int) -> JournalSummary:
     """`expected`: how many actions were written at least."""
     intact = count = 0
     last = None
     gaps: list[JournalGap] = []
     is_in_gap = False
-    for line in lines_in(path):
+    for line in lines:
         if line.is_intact:
             if is_in_gap and count <= NAMED_GAPS:
                 gaps[-1] = JournalGap(last, line)

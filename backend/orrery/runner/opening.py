@@ -11,12 +11,14 @@ from typing import Any
 
 from orrery.kernel.localized import error_message
 from orrery.run.documents import ReplayResult, RunDocument
+from orrery.run.release import release
 from orrery.runner.attempts import carry_over
 from orrery.runner.calls import OpenCall
 from orrery.runner.live_run import LiveRun
 from orrery.runner.protocol import RunSettings
 from orrery.runner.recording_files import Recorder
 from orrery.runner.run_folder import NEAR_END_NS, Position, RunFolder
+from orrery.runner.unsaved_actions import UnsavedActions
 from orrery.scheduler.custom.loading import keep
 from orrery.teaching.exercises.exercise_run import BEGIN, COPY
 
@@ -33,8 +35,12 @@ class RunOpening:
             keep(name, source)
         self.call, self._settings = call, RunSettings(*call.arguments["settings"])
         self.folder = folder = RunFolder(Path(call.arguments["folder"]))
+        if unsaved := call.arguments.get("unsaved"):
+            folder.keep_unsaved(UnsavedActions(*unsaved))
         self.document = folder.outline_with_placements()
         self._is_recorded = folder.has_recording()
+        is_earlier = self._is_recorded and self.document.version != release()
+        self._earlier_ns = self.document.until_ns if is_earlier else folder.header().earlier_ns
         # The number of inputs before the recording, which begins with an attempt, or with its copy.
         self._unshown = 0 if self._is_recorded else folder.place_of_last(BEGIN, COPY)
         self.run = run or boot(self.document)
@@ -72,7 +78,8 @@ class RunOpening:
     def continue_run(self) -> None:
         """Lets the run record and play as it did before, now that it has reached its last instant."""
         if self._is_recorded:
-            self.run.batches.continue_recording(Recorder(self.folder.recording, until_ns=self.run.kernel.now_ns))
+            recorder = Recorder(self.folder.recording, until_ns=self.run.kernel.now_ns, earlier_ns=self._earlier_ns)
+            self.run.batches.continue_recording(recorder)
         self.folder.end_first_recording()
         self.run.pace.paused = self._position.paused
 
@@ -82,6 +89,7 @@ class RunOpening:
         carry_over(run, self.call.arguments["help"])
         run.configure(self._settings)
         return {
+            "earlier_ns": self._earlier_ns, "lost": self.folder.journal().lost,
             "id": run.id, "now_ns": run.kernel.now_ns, "begun_ns": run.begun_ns,
             "replayed": ReplayResult.of(run.kernel).model_dump_json(), "saved_digest": self.document.digest,
         }

@@ -2,8 +2,8 @@
 
 It consists of chapters. A chapter is a snapshot and the batches after it, as they were sent. The last chapter is a file
 with one of them in each line, and grows; the others are compressed JSON: {"snapshot": ..., "batches": [...]}. Above
-KEPT_BYTES the oldest chapters are deleted. The names of the files contain the chapters' numbers and times, so that a
-reader needs no index, and may be another process.
+KEPT_BYTES the oldest chapters are deleted, except those of another release, which no replay makes again. The names of
+the files contain the chapters' numbers and times, so that a reader needs no index, and may be another process.
 
 A damaged chapter is kept in the run's folder `damaged`, under the time from which it cannot be shown.
 """
@@ -154,15 +154,18 @@ def last_state(folder: Path) -> dict[str, Any] | None:
 
 class Recorder:
     """Writes a recording. It continues the one in the folder, if there is one, from the instant `until_ns`.
+    The chapters before `earlier_ns` are from another release: they always stay, and do not count towards the limit.
 
     If that fails, for example because the disk is full, `problem` says why; after RETRY_S it tries again, with a new
     chapter. The run does not notice.
     """
 
-    def __init__(self, folder: Path, kept_bytes: int = KEPT_BYTES, until_ns: int = FOREVER_NS) -> None:
+    def __init__(
+        self, folder: Path, kept_bytes: int = KEPT_BYTES, until_ns: int = FOREVER_NS, earlier_ns: int = 0
+    ) -> None:
         self.folder = folder
         self.problem = ""
-        self._kept_bytes = kept_bytes
+        self._kept_bytes, self._earlier_ns = kept_bytes, earlier_ns
         self._sizes: dict[Path, int] = {}  # of closed chapters, oldest first
         self._file: IO[bytes] | None = None
         self._path = folder
@@ -278,9 +281,11 @@ class Recorder:
 
     def _add_closed(self, path: Path) -> None:
         self._sizes[path] = path.stat().st_size
-        kept = sum(self._sizes.values())
-        while kept > self._kept_bytes and len(self._sizes) > 1:
-            oldest = next(iter(self._sizes))
+        own = [each for each in self._sizes if int(each.name.split("-")[1]) >= self._earlier_ns]
+        kept = sum(map(self._sizes.__getitem__, own))
+        for oldest in own[:-1]:
+            if kept <= self._kept_bytes:
+                break
             kept -= self._sizes.pop(oldest)
             remove_file(oldest)
 

@@ -6,6 +6,7 @@
     placements   the nodes that its Pods went to (see `placement_file`)
     recording/   what the page was sent (see `recording_files`)
     left-out     actions that were removed because they crashed the run
+    branch.json  the run that it was made from (see `orrery.server.branches.run_links`)
     damaged/     the originals of files that were repaired
 
 Only their owner may read them: requests of real clients contain Secrets.
@@ -15,7 +16,7 @@ import logging
 import os
 import shutil
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from itertools import islice
 from pathlib import Path
 from time import monotonic
@@ -30,13 +31,15 @@ from orrery.run.pace.controller import Mode
 from orrery.run.placements import Placements
 from orrery.runner.checksums import with_checksum
 from orrery.runner.damage import joined, keep_original, read_intact, write_twice
-from orrery.runner.journal_lines import JournalSummary, incomplete_end, line_of, lines_in, summary_of
+from orrery.runner.journal_lines import JournalLine, JournalSummary, incomplete_end, line_of, lines_in, summary_of
 from orrery.runner.placement_file import read_placements, write_placements
 from orrery.runner.private_files import NotSaved, append_to, create_file, make_folder, replace_file, write_all
 from orrery.runner.recording_files import chapters_in, check_last_chapter, copy_until, last_state, recording_loss
 from orrery.runner.run_header import RunHeader, read_header
+from orrery.runner.unsaved_actions import UnsavedActions
 from orrery.system.files import open_private, overwrite_start, remove_file, remove_folder, sync
 
+UNFINISHED = "unfinished-recording"  # a file that says that the recording must begin again
 POSITION_BYTES = 256
 PIECE = 1 << 20
 RETRY_S = 10.0
@@ -63,11 +66,13 @@ _POSITION = TypeAdapter(Position)
 
 
 class RunFolder:
-    """The folder of one run. `damage`: a message about what was damaged or missing when it was opened."""
+    """The folder of one run. `damage`: a message about what was damaged or missing when it was opened. `unsaved`
+    has the actions that only this process's memory holds, by run; they are read as if they were in the journal."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, unsaved: dict[str, UnsavedActions] | None = None) -> None:
         self.path = path
         self.damage = ""
+        self._unsaved = {} if unsaved is None else unsaved
 
     @property
     def id(self) -> str:
@@ -80,6 +85,27 @@ class RunFolder:
     @property
     def left_out(self) -> Path:
         return self.path / "left-out"
+
+    @property
+    def unsaved(self) -> UnsavedActions | None:
+        return self._unsaved.get(self.id)
+
+    def keep_unsaved(self, actions: UnsavedActions) -> None:
+        self.forget_saved()
+        self._unsaved[self.id] = actions if self.unsaved is None else self.unsaved.followed_by(actions)
+
+    def forget_saved(self) -> None:
+        """Releases the unsaved actions if the run's process has written them."""
+        if self.unsaved is not None and self.unsaved.is_in(self.path / "inputs"):
+            self._unsaved.pop(self.id, None)
+
+    def save_unsaved(self) -> bool:
+        """Tries to write the unsaved actions while no process plays the run. Returns whether none are left."""
+        if self.unsaved is not None:
+            with suppress(OSError):
+                Journal(self).close()
+            self.forget_saved()
+        return self.unsaved is None
 
     def create(self, document: RunDocument) -> None:
         """Writes a new run, or one that was saved. Raises NotSaved."""
@@ -103,7 +129,7 @@ class RunFolder:
             copy_until(earlier.recording, t_ns, self.recording)
             waiting = bytearray()
             with create_file(self.path / "inputs") as file:
-                for line in lines_in(earlier.path / "inputs"):
+                for line in earlier._journal_lines():
                     if line.time_ns > t_ns:
                         break
                     waiting += line.text
@@ -115,8 +141,10 @@ class RunFolder:
             write_placements(self.path, earlier.placements())
             copied = self.journal()
             self.write_position(Position(t_ns, 0, inputs=copied.intact + copied.lost + earlier.journal().unplaced))
-            run = earlier.header().run
-            self.write_header(RunHeader(run=run.model_copy(update={"name": name})))
+            header = earlier.header()
+            self.write_header(
+                RunHeader(run=header.run.model_copy(update={"name": name}), earlier_ns=min(header.earlier_ns, t_ns))
+            )
 
     @contextmanager
     def _creating(self) -> Iterator[None]:
@@ -160,19 +188,23 @@ class RunFolder:
 
     def place_of_last(self, *kinds: str) -> int:
         """How many actions there are up to the last one of these kinds; 0 if there is none."""
-        intact = (line for line in lines_in(self.path / "inputs") if line.is_intact)
+        intact = (line for line in self._journal_lines() if line.is_intact)
         return max((number for number, line in enumerate(intact, 1) if line.kind in kinds), default=0)
 
     def input_times_ns(self) -> list[int]:
-        return [line.time_ns for line in lines_in(self.path / "inputs") if line.is_intact]
+        return [line.time_ns for line in self._journal_lines() if line.is_intact]
 
     def lines(self) -> Iterator[bytes]:
         """The intact lines of the journal."""
-        return (line.text for line in lines_in(self.path / "inputs") if line.is_intact)
+        return (line.text for line in self._journal_lines() if line.is_intact)
 
     def journal(self) -> JournalSummary:
         position = self.position()  # first: a process that plays the run writes it after the journal
-        return summary_of(self.path / "inputs", position.inputs if position is not None else 0)
+        expected = max(position.inputs if position else 0, unsaved.total if (unsaved := self.unsaved) else 0)
+        return summary_of(self._journal_lines(), expected)
+
+    def _journal_lines(self) -> Iterator[JournalLine]:
+        return lines_in(self.path / "inputs", self.unsaved)
 
     def position(self) -> Position | None:
         """None for a run that has not begun."""
@@ -238,7 +270,7 @@ class RunFolder:
         )
 
     def rename(self, name: str, *, keep: bool = True) -> None:
-        """A person gives the run a name; "" takes it away. `keep`: the name protects it from being deleted."""
+        """A person gives the run a name; "" takes it away. `keep`: its recording is removed last."""
         header = self.header()
         named = bool(name) and (keep or header.named)
         self.write_header(
@@ -267,7 +299,7 @@ class RunFolder:
     def has_recording(self) -> bool:
         """Whether the whole run is recorded. If not, the recording begins from the start, and `end_first_recording`
         says that it has reached the run's last instant."""
-        mark = self.path / "unfinished-recording"
+        mark = self.path / UNFINISHED
         with suppress(OSError):
             if mark.exists():
                 remove_folder(self.recording)
@@ -276,56 +308,73 @@ class RunFolder:
             mark.touch(mode=0o600)
         return False
 
+    def remove_recording(self) -> None:
+        """Removes a recording that the next replay makes again. The mark makes sure that no part of it is used."""
+        with suppress(OSError):
+            (self.path / UNFINISHED).touch(mode=0o600)
+        remove_folder(self.recording)
+
+    @property
+    def lacks_recording(self) -> bool:
+        return (self.path / UNFINISHED).exists() and not self.recording.exists()
+
     def end_first_recording(self) -> None:
         with suppress(OSError):
-            remove_file(self.path / "unfinished-recording")
+            remove_file(self.path / UNFINISHED)
 
 
 class Journal:
-    """Writes a run's actions and position to its folder, beginning after those that are there.
+    """Writes a run's actions and position to its folder, beginning after those that are there. Raises OSError if the
+    folder cannot be read.
 
-    If that fails, for example because the disk is full, `problem` says why. The actions wait, and it tries again after
-    RETRY_S.
+    If writing fails, for example because the disk is full, `problem` says why. The actions wait, and it tries again
+    after RETRY_S. The position is overwritten in place, which needs no space. It counts the waiting actions too, so
+    that it says how many are missing if they never reach the disk.
     """
 
     def __init__(self, folder: RunFolder) -> None:
         self.problem = ""
         self._folder = folder
-        self._waiting: list[bytes] = []
-        self._count = 0
-        self._size = 0
         self._files: tuple[int, int] | None = None  # of the actions and of the position
-        self._written: Position | None = None
         self._retry_s = self._synced_s = 0.0
+        self._taken = 0  # bytes of `_waiting` that `take_unsaved` has returned
+        journal, self._written = folder.journal(), folder.position()
+        if journal.lost and self._written is not None and self._written.digest:  # `repair` has not seen it
+            folder.report(journal.loss())
+        self._count = journal.intact + journal.lost
+        self._size, rest = self._find_end(has_lost=bool(journal.lost))
+        self._waiting = bytearray(rest)
         self.flush()
 
     def add(self, item: Input) -> None:
-        self._waiting.append(line_of(item))
+        self._waiting += line_of(item)
+        self._count += 1
 
     def flush(self) -> None:
         """Writes all actions to the disk. Replies are sent only after this."""
         if (self._waiting or self.problem or self._files is None) and monotonic() >= self._retry_s:
             try:
                 self._write()
-            except (OSError, ValueError) as error:
+            except OSError as error:
                 self._fail(error)
             else:
                 self.problem, self._retry_s = "", 0.0
+        known = self._written or Position(0, 0)
+        if self._waiting and known.inputs != self._count:
+            self._write_position(known._replace(inputs=self._count, digest=""))
+
+    def take_unsaved(self) -> UnsavedActions | None:
+        """Returns the actions that `flush` could not write, without those that were returned before."""
+        taken, self._taken = self._taken, len(self._waiting)
+        data = bytes(self._waiting[taken:])
+        return UnsavedActions(self._size + taken, data, self._count) if data else None
 
     def reach(self, position: Position) -> None:
         """The run has reached another instant."""
-        self.flush()  # a position that counts an action which is not written would mean that it is lost
+        self.flush()
         position = position._replace(inputs=self._count)
-        if position == self._written or self._files is None or self.problem:
-            return
-        self._written = position
-        try:
-            overwrite_start(self._files[1], _position(position))
-            if monotonic() - self._synced_s >= SYNC_EVERY_S:
-                self._synced_s = monotonic()
-                sync(self._files[1])
-        except OSError as error:
-            self._fail(error)
+        if position != self._written:
+            self._write_position(position)
 
     def release(self) -> None:
         """Leaves the files to another process."""
@@ -334,44 +383,59 @@ class Journal:
         self._files = None
 
     def close(self) -> None:
+        self._retry_s = 0.0
         self.flush()
         self.release()
 
-    def _fail(self, error: Exception) -> None:
-        self.problem = getattr(error, "strerror", None) or str(error)
+    def _fail(self, error: OSError) -> None:
+        self.problem = error.strerror or str(error)
         self._retry_s = monotonic() + RETRY_S
 
+    def _find_end(self, *, has_lost: bool) -> tuple[int, bytes]:
+        """Returns where writing continues, and what comes first. Only an incomplete last line whose action was never
+        acknowledged is dropped."""
+        path, unsaved = self._folder.path / "inputs", self._folder.unsaved
+        if unsaved is not None and not unsaved.is_in(path):
+            return unsaved.offset, unsaved.data
+        if not path.exists():
+            return 0, b""
+        size, (incomplete, has_action) = path.stat().st_size, incomplete_end(path)
+        return (size, b"\n") if incomplete and (has_action or has_lost) else (size - incomplete, b"")
+
     def _open(self) -> tuple[int, int]:
-        """Removes only an incomplete last line whose action was never acknowledged."""
-        folder, path = self._folder, self._folder.path / "inputs"
-        journal, position = folder.journal(), folder.position()
-        if journal.lost and position is not None and position.digest:  # `repair` has not seen it
-            folder.report(journal.loss())
-        with append_to(path) as file:
-            size, has_action = incomplete_end(path)
-            if size and (has_action or journal.lost):
-                write_all(file.fileno(), b"\n")
-            elif size:
-                file.truncate(path.stat().st_size - size)
-        self._count, self._size = journal.intact + journal.lost, path.stat().st_size
-        position_file = open_private(folder.path / "position", os.O_WRONLY | os.O_CREAT)
-        return open_private(path, os.O_WRONLY | os.O_APPEND), position_file
+        with ExitStack() as opened:
+            actions = open_private(self._folder.path / "inputs", os.O_WRONLY | os.O_CREAT)
+            opened.callback(os.close, actions)
+            os.ftruncate(actions, self._size)
+            position = open_private(self._folder.path / "position", os.O_WRONLY | os.O_CREAT)
+            opened.pop_all()
+        return actions, position
 
     def _write(self) -> None:
         if self._files is None:
             self._files = self._open()
-        if self.problem:  # only a part may have been written
-            os.ftruncate(self._files[0], self._size)
-            if self._written is not None:
-                overwrite_start(self._files[1], _position(self._written))
-                sync(self._files[1])
         if self._waiting:
-            data = b"".join(self._waiting)
-            write_all(self._files[0], data)
+            os.lseek(self._files[0], self._size, os.SEEK_SET)  # an earlier try may have written a part
+            write_all(self._files[0], bytes(self._waiting))
             sync(self._files[0])
-            self._size += len(data)
-            self._count += len(self._waiting)
+            self._size, self._taken = self._size + len(self._waiting), 0
             self._waiting.clear()
+        if self.problem and self._written is not None:
+            overwrite_start(self._files[1], _position(self._written))
+            sync(self._files[1])
+
+    def _write_position(self, position: Position) -> None:
+        if self._files is None:
+            return
+        self._written = position
+        try:
+            overwrite_start(self._files[1], _position(position))
+            if monotonic() - self._synced_s >= SYNC_EVERY_S:
+                self._synced_s = monotonic()
+                sync(self._files[1])
+        except OSError as error:
+            if not self.problem:
+                self._fail(error)
 
 
 def _position(position: Position) -> bytes:

@@ -19,12 +19,14 @@ LATER_FORMAT = re.compile(rb'"(data|recording|run)/([2-9]|[1-9]\d+)"')
 
 
 class RunHeader(Model):
-    """`run` has neither actions nor a position. `named`: by a person, so that it is never deleted by itself."""
+    """`run` has neither actions nor a position. `named`: by a person. `earlier_ns`: its recording up to this
+    instant was made by another release than that of `run`, so it cannot be rebuilt."""
 
     orrery: Literal["data/1"] = "data/1"
     recording: Literal["recording/1"] = "recording/1"
     created_s: int = Field(default_factory=lambda: int(time()))
     named: bool = False
+    earlier_ns: int = 0
     run: RunDocument
 
 

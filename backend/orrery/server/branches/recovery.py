@@ -69,11 +69,11 @@ class Recovery:
 
     async def leave_out_fatal_inputs(self, trial: Trial) -> str:
         """Returns the run to before the inputs that crash it, and returns what to tell people; "" if there are no such
-        inputs. A run that this release has never opened is left as it is, because its own release can still open it.
-        Raises OSError or ValueError."""
+        inputs. A run that this release has never opened is left as it is, because its own release can still open it,
+        and so is one whose actions are not all on the disk. Raises OSError or ValueError."""
         folder, self.has_error = self._folder, False
         document = await asyncio.to_thread(folder.outline)
-        if document.version != release():
+        if document.version != release() or not await asyncio.to_thread(folder.save_unsaved):
             return ""
         times_ns = await asyncio.to_thread(folder.input_times_ns)
         prepared = await asyncio.to_thread(folder.place_of_last, BEGIN, COPY)  # an exercise's own inputs

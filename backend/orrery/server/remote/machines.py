@@ -8,18 +8,18 @@ import asyncio
 import logging
 import secrets
 from collections.abc import Callable
-from pathlib import Path
 from time import monotonic
 from typing import Any
 
 from orrery.kernel import localized
 from orrery.run.release import release
 from orrery.runner.run_folder import RunFolder
+from orrery.runner.unsaved_actions import UnsavedActions
 from orrery.server.branches.connection import RunLost
 from orrery.server.branches.run_process import START_S, ProcessLink, RunProcesses
 from orrery.server.remote.cluster import connect, differs
 from orrery.server.remote.relay import Relay, RunOutput
-from orrery.server.remote.run_files import pack, write
+from orrery.server.remote.run_files import JOURNAL, pack, write
 
 CLOSED_WITHIN_S = 0.5
 AVOIDED_S = 60.0  # for which a machine is only the last choice after it has failed
@@ -37,7 +37,7 @@ class RemoteLink(ProcessLink):
         self.machine = machine
         self._remote_number = number
         self._loop = asyncio.get_running_loop()
-        self._folder: Path | None = None
+        self._folder: RunFolder | None = None
         self._problem = self._reported_problem = ""  # why the files cannot be written
         self._retry_s = 0.0
 
@@ -50,19 +50,23 @@ class RemoteLink(ProcessLink):
     async def open_folder(self, folder: RunFolder) -> str:
         packed = await asyncio.to_thread(pack, folder)
         path = await self.machine.call("open_folder", self._remote_number, packed)
-        self._folder = folder.path
+        self._folder = folder
         return str(path)
 
     def write_files(self, output: RunOutput) -> None:
         """Writes what the process has written to its files. If that fails, they are written later, all of them."""
-        if self._folder is None or self._is_ended or (self._problem and not output.is_whole):
+        if self._folder is None or self._is_ended:
             return
-        try:
-            for change in output.files:
-                write(self._folder, change)
-            self._problem = ""
-        except OSError as error:
-            self._problem = error.strerror or str(error)
+        if output.is_whole or not self._problem:
+            try:
+                for change in output.files:
+                    write(self._folder.path, change)
+                self._problem = ""
+            except OSError as error:
+                self._problem = error.strerror or str(error)
+        for change in output.files if self._problem else ():
+            if change.name == JOURNAL and change.data:
+                self._folder.keep_unsaved(UnsavedActions(change.offset, change.data))
 
     def take(self, data: bytes) -> None:
         """Takes what the process has said, after its files were written; b"" if it has ended."""

@@ -14,10 +14,10 @@ from typing import NamedTuple
 from orrery.runner.placement_file import PLACEMENTS, text_of
 from orrery.runner.private_files import create_file, make_folder, replace_file, write_all
 from orrery.runner.recording_files import GROWING, PACKED, chapters_in
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.run_folder import UNFINISHED, RunFolder
 from orrery.system.files import sync
 
-JOURNAL, POSITION, RECORDING, UNFINISHED = "inputs", "position", "recording", "unfinished-recording"
+JOURNAL, POSITION, RECORDING = "inputs", "position", "recording"
 CLOCK_NS = 50_000_000  # within which two changes of a folder may have the same time
 
 
