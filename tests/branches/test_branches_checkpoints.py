@@ -75,7 +75,7 @@ def test_a_branch_keeps_its_past_when_a_new_main_run_begins(tmp_path: Path) -> N
             assert (await made(manager.fork(own.id, t_ns - SECOND, "after"))).digest == digest
             own.usage.give_to("p1")
             manager.rename(own.id, "mine")
-            assert own.folder.header().run.name == "mine" and not own.folder.header().named, "it can be deleted"
+            assert own.folder.header().run.name == "mine" and not own.folder.header().named
         finally:
             manager.close()
 

@@ -1,4 +1,4 @@
-"""The data folder: several servers share it, and the oldest runs without a name make room for new ones."""
+"""The data folder: several servers share it, and only recordings that can be rebuilt make room."""
 
 import os
 from pathlib import Path
@@ -12,6 +12,7 @@ from orrery.server.branches.run_store import RunStore, StoreError
 from orrery.server.branches.server_state import BranchState, ServerState
 
 CONFIG = default_config()
+CHAPTER = "00000001-0-0.json.gz"
 
 
 def stored(store: RunStore, seed: int, size: int = 0) -> RunFolder:
@@ -19,7 +20,7 @@ def stored(store: RunStore, seed: int, size: int = 0) -> RunFolder:
     folder = store.new_folder()
     folder.create(new_run(seed, CONFIG, 0))
     (folder.path / "recording").mkdir()
-    (folder.path / "recording" / "chapter").write_bytes(bytes(size))
+    (folder.path / "recording" / CHAPTER).write_bytes(bytes(size))
     os.utime(folder.path / "run.json", (seed, seed))
     return folder
 
@@ -54,24 +55,57 @@ def test_there_is_no_run_outside_the_folder(run: str, tmp_path: Path) -> None:
             act(run)
 
 
-def test_the_oldest_runs_without_a_name_are_deleted_but_no_open_one(tmp_path: Path) -> None:
-    store = RunStore(tmp_path, most_bytes=250_000)
+def test_the_oldest_recordings_make_room_and_every_run_stays(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    store = RunStore(tmp_path, most_bytes=350_000)
     folders = {seed: stored(store, seed, 100_000) for seed in (1, 2, 3, 4, 5)}
     for seed in (2, 3, 4, 5):
         store.release(folders[seed])
     store.rename(folders[2].id, "Monday")
+    os.utime(folders[2].path / "run.json", (2, 2))
     store.trim()
-    assert seeds(store) == [1, 2], "the first is open and the second has a name"
-    assert store.list({}).runs[0].name in ("", "Monday")
+    assert seeds(store) == [1, 2, 3, 4, 5]
+    assert [seed for seed, each in folders.items() if each.recording.exists()] == [1, 2, 5], "open, named, newest"
+    assert {run.seed for run in store.list({}).runs if "is rebuilt when you open" in str(run.message)} == {3, 4}
+    assert "the recordings of 2 of them were removed" in caplog.text and "To make room" not in caplog.text
+
+
+@pytest.mark.parametrize("case", ["earlier release", "resumed from one", "branch of that", "lost actions"])
+def test_a_recording_that_cannot_be_rebuilt_stays(case: str, tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    store = RunStore(tmp_path, most_bytes=1000)
+    folder = stored(store, 1, 100_000)
+    header = folder.header()
+    if case == "earlier release":
+        folder.write_header(header.model_copy(update={"run": header.run.model_copy(update={"version": "1.0.0+a"})}))
+    elif case == "lost actions":
+        (folder.path / "inputs").write_text("damaged\n")
+    else:
+        folder.write_header(header.model_copy(update={"earlier_ns": 5}))
+    if case == "branch of that":
+        parent, folder = folder, store.new_folder()
+        folder.create_until(parent, 3, "what if")
+        (folder.recording / CHAPTER).touch()
+    store.close()
+    store.trim()
+    assert (folder.recording / CHAPTER).exists() and "To make room, delete runs" in caplog.text
+
+
+def test_actions_are_kept_even_if_both_headers_are_lost(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    store = RunStore(tmp_path)
+    folder = store.new_folder()
+    (folder.path / "inputs").write_text("an action\n")
+    store.close()
+    os.utime(folder.path, (1, 1))
+    store.trim()
+    assert (folder.path / "inputs").exists() and "lacks run.json" in caplog.text
 
 
 def test_a_recording_that_branches_share_counts_once(tmp_path: Path) -> None:
     store = RunStore(tmp_path, most_bytes=250_000)
     first, second = stored(store, 1, 200_000), stored(store, 2)
-    os.link(first.path / "recording" / "chapter", second.path / "recording" / "shared")
+    os.link(first.recording / CHAPTER, second.recording / "shared")
     store.close()
     store.trim()
-    assert seeds(store) == [1, 2]
+    assert first.recording.exists()
 
 
 def test_the_latest_crashed_server_with_the_same_command_is_continued_once(tmp_path: Path) -> None:

@@ -10,7 +10,7 @@ from orrery.records.base import DisplayText, Model
 class StoredRun(Model):
     id: str
     name: str                   # "" for a main run that nobody has named
-    named: bool = False         # by a person: it is never deleted automatically
+    named: bool = False         # by a person: its recording is the last to be removed
     created_s: int              # Unix seconds
     cluster: str                # name of the cluster
     seed: int
@@ -29,7 +29,7 @@ class RunList(Model):
 
     runs: tuple[StoredRun, ...]
     bytes: int                  # of all runs together
-    most_bytes: int             # above this, the oldest runs are deleted, except those that were renamed
+    most_bytes: int             # above this, recordings that can be rebuilt are removed
 
 
 class RunsRequest(Model):

@@ -105,7 +105,7 @@
                   onkeydown={(event) => { if (event.key === 'Enter' && !event.isComposing) void rename(run); if (event.key === 'Escape') { naming = ''; event.preventDefault(); } }}
                 />
               {:else}
-                {#if run.name}<b>{run.name}</b>{#if run.named}{' '}<span class="tag" title={t('runs.keptNote')}>{t('runs.kept')}</span>{/if}{:else}<span class="muted">{t('runs.unnamed')}</span>{/if}
+                {#if run.name}<b>{run.name}</b>{:else}<span class="muted">{t('runs.unnamed')}</span>{/if}
                 {#if run.branch === store.run?.branch}<span class="tag brass">{t('branch.looking')}</span>{:else if run.branch}<span class="tag">{t('runs.open')}</span>{/if}
                 {#if run.message}<p class="muted">{localize(run.message)}</p>{/if}
               {/if}
@@ -135,7 +135,7 @@
     </table>
   </div>
   {#snippet actions()}
-    {#if list}<span class="muted grow">{t('runs.disk', { used: bytesText(list.bytes), most: bytesText(list.most_bytes) })}</span>{/if}
+    {#if list}<span class="muted grow">{t(list.bytes > list.most_bytes ? 'runs.full' : 'runs.disk', { used: bytesText(list.bytes), most: bytesText(list.most_bytes) })}</span>{/if}
     <button class="button" onclick={() => (open = false)}>{t('share.close')}</button>
   {/snippet}
 </Dialog>

@@ -24,7 +24,7 @@ def command(context: click.Context) -> None:
     """List, open, rename and delete earlier runs.
 
     `orrery serve` keeps each run with its recording. RUN is an id from the list, an id prefix, or a name. When the data
-    exceeds `orrery serve --data-limit`, the oldest runs are deleted, except those you have renamed (marked KEPT).
+    exceeds `orrery serve --data-limit`, recordings that can be rebuilt are removed. A run is only deleted on request.
 
     \b
       orrery runs list
@@ -45,13 +45,13 @@ def list_(data: Path | None, output: Literal["table", "json"]) -> None:
     if output == "json":
         click.echo(found.model_dump_json())
         return
-    rows = [("ID", "NAME", "DATE", "CLUSTER", "SEED", "LENGTH", "ACTIONS", "SIZE", "KEPT", "RELEASE")]
+    rows = [("ID", "NAME", "DATE", "CLUSTER", "SEED", "LENGTH", "ACTIONS", "SIZE", "RELEASE")]
     for run in found.runs:
         date = time.strftime("%Y-%m-%d %H:%M", time.localtime(run.created_s))
         size = f"{run.bytes / (1 << 20):.1f}Mi"
         rows.append((
             run.id, run.name or "-", date, run.cluster, str(run.seed), _span(run.now_ns), str(run.actions), size,
-            "yes" if run.named else "no", run.version,
+            run.version,
         ))
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     for row in rows:
@@ -80,7 +80,7 @@ def open_(run: str, data: Path | None, host: str, port: int) -> None:
 @click.argument("name")
 @data_option
 def rename(run: str, name: str, data: Path | None) -> None:
-    """Name a run so that it is never deleted automatically. Pass an empty name to remove the name."""
+    """Name a run. Pass an empty name to remove the name."""
     store = _store(data)
     _refusing(lambda: store.rename(_find(store, run).id, name))
 

@@ -12,5 +12,6 @@ announcer       tells the runs about all branches
 run_manager     all branches of the server
 scene_branches  a branch for each scene
 server_state    what a server writes down about its branches, for the time after a crash
-run_store       all runs on the disk, also earlier ones
+run_store       all runs on the disk, also earlier ones; `data_limit` decides what can make room there
+run_links       which stored run was made from which; `related_branches` keeps that in step with the branches
 """

@@ -28,6 +28,7 @@ from orrery.server.branches.branch_starter import BranchStarter, RunCopy
 from orrery.server.branches.connection import RunLost
 from orrery.server.branches.feed import Batches
 from orrery.server.branches.memory import checkpoint_bytes, checkpoint_shares, run_bytes
+from orrery.server.branches.related_branches import RelatedBranches
 from orrery.server.branches.run_process import RunProcesses
 from orrery.server.branches.run_store import RunStore, cannot_store
 from orrery.server.branches.server_state import ServerState, restored, state_of
@@ -35,6 +36,7 @@ from orrery.server.branches.server_state import ServerState, restored, state_of
 log = logging.getLogger("orrery.server.branches")
 
 MAX_BRANCHES = 64
+RELATIVES_AT_ONCE = 3  # that are replayed along with a stored run
 PROGRESS_EVERY_S = 0.25
 NO_MEMORY = localized(
     "this machine does not have enough memory for another branch: close one first",
@@ -72,6 +74,7 @@ class RunManager:
         self.is_continued = False  # this server continues one that has crashed
         self.is_voting = False  # a class votes: nobody may run ahead in a branch of their own
         self.store = store
+        self._related = RelatedBranches(store.links, lambda: self.branches)
         self._clients = MAIN
         self._announced_s = 0.0
         self.processes = processes or RunProcesses()
@@ -213,6 +216,7 @@ class RunManager:
     def close(self) -> None:
         """Stops all branches and their processes when the server has stopped."""
         self.stop()
+        self._related.save()
         for branch in self.branches.values():
             branch.stop()
         self.processes.close()
@@ -244,25 +248,42 @@ class RunManager:
         return branch
 
     def open_stored(self, run: str) -> Branch:
-        """Shows an earlier run as a branch, where it continues. Raises LookupError and ValueError."""
-        shown = next((branch for branch in self.branches.values() if branch.folder.id == run), None)
-        return shown or self.reopen(run)
+        """Shows an earlier run as a branch, where it continues. The runs that it is related to become branches too, as
+        far as there is room; after the first few, they wait until somebody opens them.
+        Raises LookupError and ValueError."""
+        shown = {branch.folder.id: branch for branch in self.branches.values()}
+        opened = shown.get(run) or self.reopen(run)
+        relatives = [each for each in self.store.links.family(run) if each != run and each not in shown]
+        for count, other in enumerate(relatives, 1):
+            if len(self.branches) < self.most and not self.store.is_attempt(other):
+                with contextlib.suppress(LookupError, OSError, ValueError):  # deleted, or open on another server
+                    (branch := self._add_stored(other, needs_room=False)).rest()
+                    if count <= RELATIVES_AT_ONCE and self.processes.has_room(count):
+                        self._start(branch)
+        self._related.connect()
+        self.announce()
+        return opened
 
     def reopen(self, run: str, name: str = "", *, has_own_cluster: bool = False) -> Branch:
         """Adds a branch for a stored run that has none. Raises LookupError, OSError and ValueError."""
+        branch = self._add_stored(run, name, has_own_cluster=has_own_cluster)
+        self._start(branch)
+        return branch
+
+    def _add_stored(
+        self, run: str, name: str = "", *, has_own_cluster: bool = False, needs_room: bool = True
+    ) -> Branch:
         folder = self.store.take(run)
         try:
             document = folder.header().run
             origin = BranchOrigin(has_own_cluster=has_own_cluster or document.cluster() != self.config)
-            branch = self._add(name or _name_of(document), document.seed, origin, folder)
+            return self._add(name or _name_of(document), document.seed, origin, folder, needs_room=needs_room)
         except ValueError:
             self.store.release(folder)
             raise
-        self._start(branch)
-        return branch
 
     def rename(self, branch_id: str, name: str) -> None:
-        """Names a branch and its run. That of a participant can still be deleted, or a class could fill the disk."""
+        """Names a branch and its run. A participant's name does not keep the recording any longer."""
         branch = self.known(branch_id)
         if name.strip():
             branch.folder.rename(name.strip(), keep=not branch.owner)
@@ -287,6 +308,7 @@ class RunManager:
         branch = self.known(branch_id)
         if branch_id == MAIN:
             raise ValueError(localized("the main branch cannot be closed", "main 브랜치는 닫을 수 없습니다."))
+        self._related.note_closed(branch)
         del self.branches[branch_id]
         self._end(branch)
         if self._clients == branch_id:
@@ -406,6 +428,7 @@ class RunManager:
         main = self.branches.get(MAIN)
         if main is None or self._is_stopping:
             return
+        self._related.save()
         state = ServerState(
             seed=self._seed, address=self._address, clients=self._clients,
             branches=tuple(map(state_of, self.branches.values())),
@@ -418,6 +441,11 @@ class RunManager:
                 if not self._is_unsaved:
                     log.warning("The list of branches cannot be saved: %s.", error.strerror)
                 self._written, self._is_unsaved = None, True
+
+    def save_actions(self) -> None:
+        """Tries again to write the actions that a full disk has refused, where no process does so."""
+        playing = {each.folder.id for each in self.branches.values() if each.state in ("making", "ready")}
+        self.store.save_actions(playing)
 
     def _new_folder(self, document: RunDocument) -> RunFolder:
         folder = self.store.new_folder()

@@ -10,16 +10,15 @@
 
 A run is checked and repaired when a server takes it (`RunFolder.repair`).
 
-Several servers may use the same folder. Above `most_bytes` the oldest runs that nobody has named or opened are deleted;
-of attempts only the recordings, which a replay makes again.
+Several servers may use the same folder. A run is deleted only on request. Above `most_bytes`, recordings that a replay
+makes again are removed (see `data_limit`).
 """
 
 import logging
-import os
 import re
 import secrets
 import shutil
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from time import monotonic, time
@@ -29,6 +28,7 @@ import orjson
 from orrery.cluster import ClusterConfig
 from orrery.kernel import localized
 from orrery.kernel.localized import error_message
+from orrery.machinery.quantity import format_bytes
 from orrery.records.runs import RunList, StoredRun
 from orrery.records.texts import localize
 from orrery.run.release import release
@@ -36,7 +36,10 @@ from orrery.runner.damage import copy_of, joined, keep_original, read_copy, read
 from orrery.runner.private_files import NotSaved, make_folder, replace_file
 from orrery.runner.run_folder import RunFolder
 from orrery.runner.run_header import LATER_FORMAT
+from orrery.runner.unsaved_actions import UnsavedActions
 from orrery.server.branches.branch import MAIN
+from orrery.server.branches.data_limit import can_be_rebuilt, file_sizes, last_use_s, removal_order, total_bytes
+from orrery.server.branches.run_links import RunLink, RunLinks
 from orrery.server.branches.server_state import BranchState, ServerState
 from orrery.system.files import remove_file
 from orrery.system.locks import FolderLock, lock_folder
@@ -72,6 +75,11 @@ class RunStore:
         self._runs = root / "runs"
         self._most_bytes = most_bytes
         self._trim_after_s = 0.0
+        self._is_over_limit = False
+        self._reported: set[str] = set()  # the folders without run.json that were logged
+        self._unsaved: dict[str, UnsavedActions] = {}  # by the run's id
+        self._held: set[str] = set()  # released runs, which stay locked until their actions are saved
+        self.links = RunLinks(self._runs)
         self._locks: dict[str, FolderLock] = {}  # by the run's id
         self._opened: dict[str, RunFolder] = {}  # with the damage that was found before they are taken
         self.on_open: Callable[[RunFolder], object] = lambda folder: None
@@ -89,7 +97,7 @@ class RunStore:
     # -- opening runs
 
     def new_folder(self) -> RunFolder:
-        folder = RunFolder(self._runs / secrets.token_hex(8))
+        folder = self._folder(secrets.token_hex(8))
         try:
             make_folder(folder.path)
             self._lock(folder)
@@ -104,6 +112,7 @@ class RunStore:
         ValueError if it cannot be read, or StoreError if another server shows it."""
         folder = self._reserve(run)
         folder = self._opened.pop(run, folder)
+        self._held.discard(run)
         try:
             folder.repair()
         except (OSError, ValueError) as error:
@@ -114,14 +123,29 @@ class RunStore:
         return folder
 
     def is_open(self, folder: RunFolder) -> bool:
-        return folder.id in self._locks
+        return folder.id in self._locks and folder.id not in self._held
 
     def release(self, folder: RunFolder) -> None:
-        lock = self._locks.pop(folder.id, None)
-        if lock is not None:
+        if folder.id in self._unsaved:
+            self._held.add(folder.id)
+        elif (lock := self._locks.pop(folder.id, None)) is not None:
+            self._held.discard(folder.id)
             lock.release()
 
+    def save_actions(self, playing: Container[str] = ()) -> None:
+        """Tries again to write the actions that a full disk has refused, except for runs that have a process."""
+        for folder in [self._folder(run) for run in [*self._unsaved] if run not in playing]:
+            if folder.save_unsaved() and folder.id in self._held:
+                self.release(folder)
+
     def close(self) -> None:
+        self.save_actions()
+        for run in self._unsaved:
+            with suppress(OSError):
+                total = self._folder(run).journal().intact
+                lost = total - RunFolder(self._runs / run).journal().intact
+                log.error("%d of the %d actions of run %s could not be written to the disk.", lost, total, run)
+        self._unsaved.clear()
         for lock in self._locks.values():
             lock.release()
         self._locks.clear()
@@ -147,7 +171,7 @@ class RunStore:
         found = []
         for path in self._runs.glob(f"*/{SERVER}"):
             try:
-                state = self._read_server(RunFolder(path.parent), address)
+                state = self._read_server(self._folder(path.parent.name), address)
                 is_same = state.seed == seed and RunFolder(path.parent).header().run.cluster() == config
                 if is_same or state.address == address:
                     found.append((is_same, state.address == address, path.stat().st_mtime, path.parent, state))
@@ -159,12 +183,23 @@ class RunStore:
             folder = RunFolder(path)
             if (not is_here and (new or chosen is not None)) or not self._lock(folder):
                 continue
+            self._keep_links(state)
             if is_same and chosen is None and not new:
                 chosen = state
             else:
                 self.forget_server(folder)
                 self.release(folder)
         return chosen
+
+    def _keep_links(self, state: ServerState) -> None:
+        """Keeps the relations that only server.json has, because an earlier release wrote it."""
+        runs = {branch.id: branch.run for branch in state.branches}
+        for branch in state.branches:
+            parent = runs.get(branch.parent or "", "")
+            link = RunLink(parent=parent, forked_ns=branch.forked_ns or 0, owner=branch.owner)
+            if link != RunLink() and not self.is_attempt(branch.run) and self.links.of(branch.run) is None:
+                with suppress(OSError):
+                    self.links.write(branch.run, link)
 
     def _read_server(self, main: RunFolder, address: str) -> ServerState:
         """Reads server.json. Without an intact file or copy, the server at this address has only its main run."""
@@ -194,12 +229,12 @@ class RunStore:
 
     def list(self, branches: Mapping[str, str]) -> RunList:
         """All runs but attempts. `branches`: the branches of this server, by their runs."""
-        sizes = {folder.id: _sizes(folder.path) for folder in self._folders()}
+        sizes = {folder.id: file_sizes(folder.path) for folder in self._folders()}
         listed = (run for run in sizes if not self.is_attempt(run))
-        found = [self._view(RunFolder(self._runs / run), branches, sum(sizes[run].values())) for run in listed]
+        found = [self._view(self._folder(run), branches, sum(sizes[run].values())) for run in listed]
         return RunList(
             runs=tuple(sorted(filter(None, found), key=lambda run: run.created_s, reverse=True)),
-            bytes=_total(sizes), most_bytes=self._most_bytes,
+            bytes=total_bytes(sizes), most_bytes=self._most_bytes,
         )
 
     def rename(self, run: str, name: str) -> None:
@@ -212,56 +247,74 @@ class RunStore:
     def delete(self, run: str) -> None:
         """Deletes a run. Raises LookupError, or StoreError if a server shows it."""
         folder = self._find(run)
-        if folder.id in self._locks:
+        if self.is_open(folder):
             raise StoreError(localized(
                 "this run is open: close its branch first", "열려 있는 실행입니다. 먼저 그 브랜치를 닫으세요."
             ))
         self._remove(self._reserve(run))
 
     def trim(self) -> None:
-        """Deletes the oldest runs that have no name and are not open, until the others fit the limit. Looks at most
-        once a minute."""
+        """Removes recordings that can be rebuilt until the runs fit the limit, and says so. Looks at most once a
+        minute."""
         if monotonic() < self._trim_after_s:
             return
         self._trim_after_s = monotonic() + TRIM_EVERY_S
         self._remove_unfinished()
-        folders = sorted(self._folders(), key=_last_use_s)
-        sizes = {folder.id: _sizes(folder.path) for folder in folders}
-        for folder in folders:
-            is_attempt = self.is_attempt(folder.id)
-            if is_attempt and not folder.recording.exists():
-                continue
-            if _total(sizes) <= self._most_bytes:
-                return
-            with suppress(OSError, ValueError):
-                if folder.id in self._locks:
-                    continue
-                if is_attempt and (lock := lock_folder(folder.path)) is not None:
-                    shutil.rmtree(folder.recording, ignore_errors=True)
-                    lock.release()
-                    sizes[folder.id] = _sizes(folder.path)
-                elif not is_attempt and not folder.header().named and self._lock(folder):
-                    self._remove(folder)
-                    del sizes[folder.id]
+        sizes = {folder.id: file_sizes(folder.path) for folder in self._folders()}
+        used = before = total_bytes(sizes)
+        removed = 0
+        for folder in sorted(map(self._folder, sizes), key=removal_order) if used > self._most_bytes else ():
+            if used > self._most_bytes and self._remove_recording(folder):
+                sizes[folder.id] = file_sizes(folder.path)
+                used, removed = total_bytes(sizes), removed + 1
+        limit = f"The runs in {self.root} exceed --data-limit ({format_bytes(self._most_bytes)})"
+        if removed:
+            log.warning(
+                "%s, so the recordings of %d of them were removed (%.1f MB). Their actions are kept, and opening a run "
+                "rebuilds its recording.", limit, removed, (before - used) / 1e6,
+            )
+        if used > self._most_bytes and not self._is_over_limit:
+            log.warning(
+                "%s, and nothing else can be removed without loss. To make room, delete runs with 'orrery runs delete' "
+                "or a class with 'orrery class delete', or raise the limit.", limit,
+            )
+        self._is_over_limit = used > self._most_bytes
 
     # -- details
 
     def _folders(self) -> Iterator[RunFolder]:
         for path in self._runs.iterdir():
             if RUN_ID.fullmatch(path.name) and _has_header(path):
-                yield RunFolder(path)
+                yield self._folder(path.name)
+
+    def _folder(self, run: str) -> RunFolder:
+        return RunFolder(self._runs / run, self._unsaved)
+
+    def _remove_recording(self, folder: RunFolder) -> bool:
+        """Removes a run's recording if it can be rebuilt and no server shows it."""
+        with suppress(OSError):
+            if folder.id not in self._locks and can_be_rebuilt(folder) and (lock := lock_folder(folder.path)):
+                folder.remove_recording()
+                lock.release()
+                return True
+        return False
 
     def _remove_unfinished(self) -> None:
-        """Deletes the folders that a crash has left without run.json, while they were written or deleted."""
+        """Deletes the folders that a crash has left without run.json, unless something was written to them."""
         for folder in map(RunFolder, self._runs.iterdir()):
             with suppress(OSError):
                 is_left = RUN_ID.fullmatch(folder.id) and folder.id not in self._locks
                 is_old = time() - folder.path.stat().st_mtime > TRIM_EVERY_S  # a new one is not locked at once
-                if is_left and is_old and not _has_header(folder.path) and self._lock(folder):
+                if not is_left or not is_old or _has_header(folder.path) or folder.id in self._reported:
+                    continue
+                if any(file_sizes(folder.path).values()):
+                    self._reported.add(folder.id)
+                    log.warning("%s lacks run.json: restore it from a backup, or delete the folder.", folder.path)
+                elif self._lock(folder):
                     self._remove(folder)
 
     def _find(self, run: str) -> RunFolder:
-        folder = RunFolder(self._runs / run)
+        folder = self._folder(run)
         if not RUN_ID.fullmatch(run) or not _has_header(folder.path):
             raise LookupError(localized("there is no run '{run}'", "{run} 실행이 없습니다.", run=run))
         return folder
@@ -287,6 +340,8 @@ class RunStore:
         """Deletes a locked run. It disappears at once, also if this is interrupted."""
         remove_file(copy_of(folder.path / "run.json"))
         remove_file(folder.path / "run.json")
+        self._unsaved.pop(folder.id, None)
+        self._held.discard(folder.id)
         self._locks.pop(folder.id).remove_folder()
 
     def _view(self, folder: RunFolder, branches: Mapping[str, str], size: int) -> StoredRun | None:
@@ -301,18 +356,19 @@ class RunStore:
             return None
         except (OSError, ValueError) as error:
             return StoredRun(
-                id=folder.id, name="", created_s=int(_last_use_s(folder)), cluster="", seed=0, now_ns=0, actions=0,
+                id=folder.id, name="", created_s=int(last_use_s(folder)), cluster="", seed=0, now_ns=0, actions=0,
                 bytes=size, version="", branch=branches.get(folder.id), busy=self._is_busy(folder),
                 message=localize(error_message(error)), damaged=True,
             )
         run = header.run
         differs = run.version != release()
+        removed = REMOVED if folder.lacks_recording and folder.id not in branches else ""
         return StoredRun(
             id=folder.id, name=run.name, named=header.named, created_s=header.created_s,
             cluster=_cluster_name(run.config), seed=run.seed, now_ns=position.now_ns if position else 0,
             actions=position.inputs if position else 0, bytes=size,
             version=run.version.partition("+")[0], branch=branches.get(folder.id), busy=self._is_busy(folder),
-            message=localize(joined(damage, MAY_DIFFER if differs else "")), damaged=bool(damage),
+            message=localize(joined(damage, removed or (MAY_DIFFER if differs else ""))), damaged=bool(damage),
         )
 
     def _is_busy(self, folder: RunFolder) -> bool:
@@ -326,6 +382,10 @@ class RunStore:
         return False
 
 
+REMOVED = localized(
+    "its recording was removed to make room, and is rebuilt when you open the run",
+    "공간을 확보하려고 기록을 지웠습니다. 실행을 열면 기록을 다시 만듭니다.",
+)
 MAY_DIFFER = localized(
     "recorded with another release of Orrery: the recording is unchanged, but the run may behave differently when it "
     "resumes",
@@ -348,29 +408,3 @@ def _server_state(text: bytes) -> ServerState:
 
 def _cluster_name(config: Mapping[str, object] | None) -> str:
     return str((config or {}).get("name", "orrery"))
-
-
-def _last_use_s(folder: RunFolder) -> float:
-    for name in ("position", "run.json"):
-        with suppress(OSError):
-            return (folder.path / name).stat().st_mtime
-    return 0.0
-
-
-def _total(sizes: Mapping[str, Mapping[tuple[int, int], int]]) -> int:
-    """The bytes of all runs. Branches share parts of their recordings, which count once."""
-    files: dict[tuple[int, int], int] = {}
-    for found in sizes.values():
-        files |= found
-    return sum(files.values())
-
-
-def _sizes(path: Path) -> dict[tuple[int, int], int]:
-    """The bytes of the files in a folder, by device and inode."""
-    found = {}
-    for folder, _, names in os.walk(path):
-        for name in names:
-            with suppress(OSError):
-                state = os.stat(os.path.join(folder, name))
-                found[state.st_dev, state.st_ino] = state.st_size
-    return found

@@ -1,6 +1,7 @@
-"""Saves what a class has accepted while the disk was full."""
+"""Saves what the server has accepted while the disk was full, and keeps the runs within the data limit."""
 
 import asyncio
+from contextlib import suppress
 from typing import NamedTuple
 
 from orrery.server.branches.run_manager import RunManager
@@ -22,10 +23,13 @@ class UnsavedChanges(NamedTuple):
         while True:
             await asyncio.sleep(AGAIN_S)
             await self.save()
+            with suppress(OSError):
+                await asyncio.to_thread(self.manager.store.trim)
 
     async def save(self) -> None:
         self.people.save_again()
         self.manager.save_state()
+        self.manager.save_actions()
         for attempt in self.exercises.attempts:
             attempt.save_again()
         await self.exercises.clocks.save_again()

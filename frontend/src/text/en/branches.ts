@@ -83,11 +83,10 @@ export const branches = {
   'runs.busy': 'open on another server',
   'runs.sure': 'Delete permanently',
   'runs.none': 'There are no runs yet.',
-  'runs.disk': '{used} of {most} used. When the limit is reached, the oldest runs are deleted. Renamed runs are kept.',
+  'runs.disk': '{used} of {most} used. Above the limit, only recordings that can be rebuilt are removed.',
+  'runs.full': '{used} used, which is more than the limit of {most}. To make room, delete runs that you no longer need.',
   'runs.clients':
     'A real client, such as kubectl, used the main branch in the last few minutes. That client will be connected to the new run.',
-  'runs.kept': 'kept',
-  'runs.keptNote': 'Renamed runs are never deleted automatically',
 
   'share.title': 'Share this run',
   'share.hint':

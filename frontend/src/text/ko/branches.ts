@@ -76,10 +76,9 @@ export const branches = {
   'runs.busy': '다른 서버에서 열려 있음',
   'runs.sure': '완전히 삭제',
   'runs.none': '아직 실행이 없습니다.',
-  'runs.disk': '{most} 중 {used} 사용 중. 한도를 넘으면 오래된 실행부터 지웁니다. 이름을 바꾼 실행(“보존”)은 지우지 않습니다.',
+  'runs.disk': '{most} 중 {used} 사용 중. 한도를 넘으면 다시 만들 수 있는 기록만 지웁니다.',
+  'runs.full': '{used} 사용 중으로 한도({most})를 넘었습니다. 공간을 확보하려면 필요 없는 실행을 삭제하세요.',
   'runs.clients': 'kubectl 같은 실제 클라이언트가 조금 전까지 main 브랜치를 썼습니다. 이제 새 실행에 연결됩니다.',
-  'runs.kept': '보존',
-  'runs.keptNote': '이름을 바꾼 실행은 자동으로 지우지 않습니다',
 
   'share.title': '이 실행 공유',
   'share.hint': '실행은 시드, 클러스터, 그리고 언제 무엇을 했는지로 정해집니다. 어디서 열어도 똑같이 재현됩니다.',

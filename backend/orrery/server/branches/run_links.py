@@ -1,0 +1,50 @@
+"""branch.json: whose a branch is, and the run that it was made from. With it, related runs reopen together."""
+
+from collections import defaultdict
+from contextlib import suppress
+from pathlib import Path
+
+from orrery.records.base import Model
+from orrery.runner.damage import read_copy, read_intact, write_twice
+
+LINK = "branch.json"
+
+
+class RunLink(Model):
+    """`parent` is a run's id, or "" if there is none. `owner` is the participant who made the branch."""
+
+    parent: str = ""
+    forked_ns: int = 0
+    owner: str = ""
+    is_closed: bool = False
+
+
+class RunLinks:
+    """The links of the runs in a folder."""
+
+    def __init__(self, runs: Path) -> None:
+        self._runs = runs
+
+    def of(self, run: str) -> RunLink | None:
+        path = self._runs / run / LINK
+        with suppress(OSError):
+            return read_intact(path, RunLink.model_validate_json) or read_copy(path, RunLink.model_validate_json)
+        return None
+
+    def write(self, run: str, link: RunLink) -> None:
+        """Raises OSError."""
+        write_twice(self._runs / run / LINK, link.model_dump_json().encode())
+
+    def family(self, run: str) -> list[str]:
+        """Returns a run, its ancestors, and their branches that are neither closed nor a participant's."""
+        links = {path.parent.name: link for path in self._runs.glob(f"*/{LINK}") if (link := self.of(path.parent.name))}
+        found = [run]
+        while (link := links.get(found[0])) is not None and link.parent and link.parent not in found:
+            found.insert(0, link.parent)
+        children = defaultdict(list)
+        for child, link in sorted(links.items(), key=lambda each: (each[1].forked_ns, each[0])):
+            if not link.is_closed and not link.owner and child not in found:
+                children[link.parent].append(child)
+        for parent in found:  # which grows meanwhile
+            found += children[parent]
+        return found
