@@ -85,7 +85,7 @@ def test_another_release_restores_the_placements_and_marks_them(first, stored, l
     restored = [each for each in decisions(run) if each.recorded]
     assert restored and all(each.recorded == each.selected and not each.tied for each in restored)
     assert any(mark.args.get("restored") for mark in run.store.marks)
-    assert "All its Pods were placed on their recorded nodes" in difference(stored, ReplayResult.of(run.kernel))
+    assert "All its recorded Pod placements were restored" in difference(stored, ReplayResult.of(run.kernel))
 
 
 def test_a_restored_run_replays_exactly_and_passes_its_placements_on(first, stored):
@@ -154,7 +154,7 @@ def test_a_resumed_folder_keeps_its_placements_through_a_branch_and_another_rest
     arguments = ("--demo", f"--data={tmp_path / 'data'}")
     with closing(LiveServer(tmp_path, *arguments)) as server:
         node, view = opened(server, "main")
-        assert node == recorded and "placed on their recorded nodes" in json.dumps(view["message"])
+        assert node == recorded and "placements were restored" in json.dumps(view["message"])
         branch = server.post("/api/fork?branch=main", {"t_ns": 13 * SECOND})[1]["id"]
         assert opened(server, branch)[0] == recorded
         server.move_clock("main", virtual_s=1)

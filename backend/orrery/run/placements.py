@@ -42,7 +42,7 @@ def restoring_result(recorded: int, missed: Sequence[Choice]) -> str:
             "Pod가 배치된 노드가 기록되어 있지 않아 다른 노드에 배치되었을 수 있습니다.",
         )
     if not missed:
-        return localized("All its Pods were placed on their recorded nodes", "Pod는 모두 기록된 노드에 배치했습니다.")
+        return localized("All its recorded Pod placements were restored", "기록된 Pod 배치는 모두 복원했습니다.")
     first = missed[0]
     return localized(
         "{count} of its placements could not be restored, beginning with the Pod {pod}, which went to {node} at "
