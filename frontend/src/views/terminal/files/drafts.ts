@@ -1,7 +1,6 @@
 /** Unsaved texts of the editor, by file. They outlast a lost connection and a reload, but not the browser's tab. */
 
 const KEY = 'orrery-drafts';
-const MOST = 5;
 
 let drafts: Map<string, string> | undefined;
 
@@ -23,7 +22,6 @@ export function keepDraft(file: string, text: string | null): void {
   const kept = all();
   kept.delete(file);
   if (text !== null) kept.set(file, text);
-  if (kept.size > MOST) kept.delete([...kept.keys()][0]!);
   try {
     sessionStorage.setItem(KEY, JSON.stringify([...kept]));
   } catch {
