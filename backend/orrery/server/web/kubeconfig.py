@@ -6,6 +6,7 @@ without a branch leads to the branch that real clients use (see `RunManager.atta
 
 import base64
 import hmac
+from dataclasses import replace
 
 import yaml
 
@@ -40,6 +41,11 @@ def kubeconfig(
         "current-context": name,
     }
     return yaml.safe_dump(document, sort_keys=False)
+
+
+def for_a_class(credentials: Credentials) -> Credentials:
+    """Returns the credentials of a class. A server without one gives its token to everybody who can open its page."""
+    return replace(credentials, token=hmac.digest(credentials.token.encode(), b"/class", "sha256").hex())
 
 
 def person_name(branch: str, owner: str) -> str:

@@ -30,7 +30,7 @@ from orrery.server.web.app import create_api
 from orrery.server.web.entrance import Entrance, WaitingApp, started
 from orrery.server.web.etcd.servers import EtcdServers
 from orrery.server.web.gateway import Gateway
-from orrery.server.web.kubeconfig import kubeconfig, person_name
+from orrery.server.web.kubeconfig import for_a_class, kubeconfig, person_name
 from orrery.server.web.kubernetes_port import ServerCertificate, certificate_names, kubernetes_server
 from orrery.server.web.manual import add_manual
 from orrery.server.web.openapi import add_openapi
@@ -75,9 +75,11 @@ class ServerOptions:
 class _RealClients:
     """Makes the kubeconfigs of a server's branches, and the gateway that accepts them."""
 
-    def __init__(self, manager: RunManager, options: ServerOptions, certificate: ServerCertificate) -> None:
-        self._manager, self._options, self._certificate = manager, options, certificate
-        self._secrets = certificate.credentials
+    def __init__(
+        self, manager: RunManager, people: People, options: ServerOptions, certificate: ServerCertificate
+    ) -> None:
+        self._manager, self._people, self._options, self._certificate = manager, people, options, certificate
+        self._secrets = for_a_class(certificate.credentials) if options.is_class else certificate.credentials
         self.hosts = HostNames(options.host, options.allowed_hosts, options.public_url)
 
     def kubeconfig(self, name: str, branch: str) -> str:
@@ -87,15 +89,15 @@ class _RealClients:
         shown = person_certificate(state_folder(), person_name(branch, owner)) if self._options.is_class else None
         return kubeconfig(f"https://{address}:{self._options.kube_port}", self._secrets, branch, owner, shown)
 
-    def gateway(self, exercises: ExerciseService, people: People) -> Gateway:
+    def gateway(self, exercises: ExerciseService) -> Gateway:
         return Gateway(
-            exercises.for_clients, self._secrets.token, self._owner_of, people.shown, ca_pem=self._secrets.ca_pem,
-            trusts_clusters=not self._options.is_class,
+            exercises.for_clients, self._secrets.token, self._owner_of, self._people.shown_credential,
+            ca_pem=self._secrets.ca_pem, trusts_clusters=not self._options.is_class,
         )
 
     def _owner_of(self, branch: str) -> str:
         branches = self._manager.branches
-        return branches[branch].owner if branch in branches else student_in(branch) or ""
+        return self._people.credential_name(branches[branch].owner if branch in branches else student_in(branch) or "")
 
 
 def _is_worth_logging(record: logging.LogRecord) -> bool:
@@ -132,7 +134,7 @@ async def serve(
     lessons = LessonService(manager, LessonLibrary(options.lessons), classroom, has_class=options.is_class)
     exercises = ExerciseService(manager, lessons, in_browsers=options.worker is not None)
     in_browsers = BrowserAttempts(manager, exercises)
-    clients = _RealClients(manager, options, certificate)
+    clients = _RealClients(manager, people, options, certificate)
     app = create_api(
         manager, hosts=clients.hosts, people=people, kubeconfig=clients.kubeconfig, lessons=lessons,
         exercise_service=exercises, in_browsers=in_browsers,
@@ -140,7 +142,7 @@ async def serve(
     add_page(app, options.worker)
     add_manual(app)
     add_openapi(app)
-    gateway = clients.gateway(exercises, people)
+    gateway = clients.gateway(exercises)
     kube_app = WaitingApp()
     kube = kubernetes_server(kube_app, certificate)
     servers = (entrance.server, kube)

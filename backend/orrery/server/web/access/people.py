@@ -36,7 +36,8 @@ CODE_LETTERS, CODE_LENGTH = "BCDFGHJKLMNPQRSTVWXZ", 12  # 51 bits, no words, and
 
 
 class Person:
-    """`sockets`: how many websockets are open. `student_id` and `code`: from a class list, now or earlier."""
+    """`sockets`: how many websockets are open. `student_id` and `code`: from a class list, now or earlier.
+    `sign_outs`: how often a device of theirs was signed out."""
 
     def __init__(self, person_id: str, role: ClassRole, address: str, now_s: float) -> None:
         self.id = person_id
@@ -45,7 +46,7 @@ class Person:
         self.name = self.student_id = self.code = ""
         self.is_student = False  # has begun an exercise
         self.has_listed_name = False
-        self.sockets = 0
+        self.sockets = self.sign_outs = 0
         self._requests = float(MAX_REQUESTS)
         self._asked_s = now_s
 
@@ -122,6 +123,16 @@ class People:
         known = (*self._kept.values(), *self._people.values())
         return next((str(person) for person in known if person.id == person_id), person_id)
 
+    def credential_name(self, person_id: str) -> str:
+        """Returns the name for which a person's kubeconfigs are made. It changes whenever a device of theirs is signed
+        out, because a kubeconfig may have stayed on that device."""
+        person = self._kept.get(person_id)
+        return f"{person_id}.{person.sign_outs}" if person is not None and person.sign_outs else person_id
+
+    def shown_credential(self, name: str) -> str:
+        """Returns the person with this `credential_name`, for the log."""
+        return self.shown(name.partition(".")[0])
+
     def knows(self, token: str) -> bool:
         return _hash(token) in self._people
 
@@ -167,7 +178,7 @@ class People:
     def leave(self, token: str) -> Person | None:
         """The token is not valid any more. Returns its person, if that was their last device: they are a viewer now,
         so their open terminals are closed."""
-        person = self._people.pop(_hash(token), None)
+        person = self._sign_out(token)
         if person is not None and person in self._people.values():
             person = None
         if person is not None and self.is_class:
@@ -233,7 +244,7 @@ class People:
         found = (each for each in self.listed.values() if hmac.compare_digest(_letters(each.code), typed))
         if (student := next(found, None)) is None:
             return None
-        person = self._people.pop(_hash(token), None)
+        person = self._sign_out(token)
         is_unused = not student.is_student and student not in self._people.values()
         if is_unused and person is not None and not person.code and person.role is not ClassRole.PRESENTER:
             self._forget(student)
@@ -255,12 +266,19 @@ class People:
             ))
         self._forget(old)
         new = self.listed[student_id] = self._kept[old.id] = copy(old)
-        new.code, new.sockets = _new_code(), 0
+        new.code, new.sockets, new.sign_outs = _new_code(), 0, old.sign_outs + 1
         old.id, old.role = self._new_person("").id, ClassRole.VIEWER  # open websockets still have this one
         self._keep()
         self.on_signed_out()
 
     # -- details
+
+    def _sign_out(self, token: str) -> Person | None:
+        """Forgets a device's token, and returns its person."""
+        person = self._people.pop(_hash(token), None)
+        if person is not None:
+            person.sign_outs += 1
+        return person
 
     def _new_person(self, address: str) -> Person:
         self._count += 1
@@ -298,7 +316,7 @@ class People:
             KnownPerson(
                 key=key, id=person.id, role=person.role, name=person.name, address=person.address,
                 is_student=person.is_student, student_id=person.student_id, code=person.code,
-                has_listed_name=person.has_listed_name,
+                has_listed_name=person.has_listed_name, sign_outs=person.sign_outs,
             )
             for key, person in devices if person.is_kept or (not only_students and person.role is not ClassRole.VIEWER)
         )))
@@ -308,7 +326,7 @@ class People:
         for each in known.people:
             person = self._kept.get(each.id) or Person(each.id, each.role, each.address, self._clock())
             person.name, person.is_student, person.has_listed_name = each.name, each.is_student, each.has_listed_name
-            person.student_id, person.code = each.student_id, each.code
+            person.student_id, person.code, person.sign_outs = each.student_id, each.code, each.sign_outs
             if person.is_kept:
                 self._kept[person.id] = person
             if each.key:

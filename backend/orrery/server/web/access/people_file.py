@@ -33,6 +33,7 @@ class KnownPerson(Model):
     student_id: str = ""
     code: str = ""
     has_listed_name: bool = False
+    sign_outs: int = 0
 
 
 class KnownPeople(Model):
