@@ -13,7 +13,7 @@ import command_lines
 import pytest
 from live_server import LiveServer
 from manual import ROOT, blocks_of
-from own_applications import budget, service, spread, text_of, workload
+from own_applications import budget, service, sound, spread, text_of, workload
 from programs import lacks
 
 from orrery.cli.application import run
@@ -58,6 +58,28 @@ def test_a_warning_counts_only_if_it_is_chosen():
     cases = [*ElementTree.fromstring(strict.stdout).iter("testcase")]
     assert strict.returncode == 1 and sum(each.find("failure") is not None for each in cases) == 1
     assert len({(each.get("classname"), each.get("name")) for each in cases}) == len(cases)
+
+
+@pytest.mark.integration
+def test_the_default_gate_fails_on_skipped_input_and_both_ways_to_pass_work(tmp_path):
+    (tmp_path / "template.yaml").write_text("apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ name }}\n")
+    (tmp_path / "web.yaml").write_text(text_of(*sound("web")))
+
+    def check(*arguments):
+        return orrery_check(".", "--quick", "--jobs", "1", *arguments, folder=tmp_path)
+
+    assert (check().returncode, check("--fail-on", "error").returncode) == (1, 0)
+    risky = workload("cart", container={"imag": "x"})
+    (tmp_path / "cart.yaml").write_text(text_of(risky, service("cart", sessionAffinity="ClientIP")))
+    *lines, summary, last = check().stdout.splitlines()
+    assert last.startswith("The check failed: 1 error, 1 unread input, 2 fields to review. To accept")
+    (tmp_path / "baseline.json").touch()  # as the shell does, here even inside the input
+    saved = orrery_check(*shlex.split(re.search(r'"orrery check (.*) > baseline.json"', last)[1]), folder=tmp_path)
+    (tmp_path / "baseline.json").write_text(saved.stdout)
+    assert (saved.returncode, check("--baseline", "baseline.json").returncode) == (0, 0)
+    (tmp_path / "check.yaml").write_text("\n".join(lines[lines.index("  apiVersion: orrery.dev/v1") :]))
+    accepted = check()
+    assert (accepted.returncode, accepted.stdout.splitlines()[-1]) == (0, "The check passed.")
 
 
 def test_each_result_of_sarif_has_a_relative_file_and_a_line(tmp_path):

@@ -78,7 +78,7 @@ def test_every_file_of_a_repository_is_accounted_for(read):
 @pytest.mark.parametrize("text", [
     f"{WEB}  a: [", f"  {WEB}", f"{WEB}  a: |\n    {{{{ if .Values.a }}}}\n  b: '{{{{ c }}}}'\n d: 1",
     '{\n  "apiVersion": "v1"\n  "kind": "Pod"}', WEB.replace("name", "nme"), WEB.replace("apiVersion", "version"),
-    f"{WEB}# caf\xe9 noir".encode("latin-1"), f"{WEB}  a: {{{{b: c}}\n", f'{WEB}  a: "one\n    {{{{ b }}}}"\n c: 1',
+    WEB.encode() + bytes(range(256)), f"{WEB}  a: {{{{b: c}}\n", f'{WEB}  a: "one\n    {{{{ b }}}}"\n c: 1',
 ])
 def test_a_broken_manifest_in_a_folder_stops_the_check(read, text, overlay):
     with pytest.raises(UnusableInput, match=r"base/web\.yaml"):

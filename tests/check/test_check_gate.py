@@ -7,13 +7,14 @@ from xml.etree import ElementTree
 import pytest
 
 from orrery.check.baseline import parse_baseline, with_baseline
-from orrery.check.causes import CAUSES
+from orrery.check.causes import CAUSES, DEFAULT_GATE
 from orrery.check.formats.json_report import as_json
 from orrery.check.formats.junit import as_junit
 from orrery.check.formats.page import as_view
 from orrery.check.formats.sarif import as_sarif
 from orrery.check.formats.shared_text import ReportContext, baseline_caveat, headline, nothing_checked
 from orrery.check.formats.table import table_lines
+from orrery.check.formats.verdict import last_line
 from orrery.check.input.places import CoverageEntry, FilePlace, UncheckedPart
 from orrery.check.phrases import KIND_TITLES
 from orrery.check.report import CheckFinding, CheckReport, GridCell, OutageEffect, ServiceRow
@@ -41,8 +42,8 @@ def statuses(report):
     return [each["baseline"] for each in json.loads(as_json(report, STRICT))["findings"]]
 
 
-def table(report):
-    return [*table_lines(report, STRICT, 100, lambda text, style: text)]
+def table(report, context=STRICT):
+    return [*table_lines(report, context, 100, lambda text, style: text)]
 
 
 def unknown_fields(*paths):
@@ -124,7 +125,9 @@ def test_new_findings_stand_out_and_known_ones_are_brief():
     assert [*filter(None, table(report))][3:] == [
         "  #1 error  app.yaml:3  NEW", "    web goes down.", "Known from the baseline",
         "  #2 error  one-replica  Deployment cart  app.yaml:3",
-        "deploy: 1 new error in 30 simulated failures (1 known)",
+        "A Check document that accepts what fails this check", "  apiVersion: orrery.dev/v1", "  kind: Check",
+        "  accept:", f'    - {{name: "{WEB}", cause: one-replica, reason: reviewed}}',
+        "deploy: 1 new error in 30 simulated failures (1 known)", last_line(report, STRICT.fail_on, STRICT.saving),
     ]
     results = json.loads(as_sarif(report, STRICT))["runs"][0]["results"]
     assert [each["baselineState"] for each in results] == ["new", "unchanged"]
@@ -134,6 +137,8 @@ def test_new_findings_stand_out_and_known_ones_are_brief():
     (report_of(OUTAGE, workloads=0), "error", 1), (report_of(OUTAGE, workloads=0), "never", 2),
     (report_of(workloads=0, unchecked=(OVERLAY,)), "not-checked", 2),
     (report_of(unchecked=(OVERLAY,)), "not-checked", 1), (report_of(unchecked=(OVERLAY,)), "error", 0),
+    (report_of(unchecked=(OVERLAY,)), "warning", 1), (report_of(unchecked=(GATES,)), "note", 1),
+    (report_of(replace(OUTAGE, cause="unknown-field", severity="note")), "warning", 1),
 ])
 def test_every_format_agrees_with_the_exit_code(report, fail_on, code):
     context = STRICT._replace(fail_on=[fail_on])
@@ -141,6 +146,22 @@ def test_every_format_agrees_with_the_exit_code(report, fail_on, code):
     assert json.loads(as_json(report, context))["passed"] == (code == 0)
     assert ("<failure" in as_junit(report, context)) == (code != 0)
     assert json.loads(as_sarif(report, context))["runs"][0]["invocations"][0]["executionSuccessful"] == (code != 2)
+    (sarif,) = json.loads(as_sarif(report, context))["runs"]
+    assert sarif["invocations"][0]["exitCode"] == code
+    assert code == 2 or any(each["level"] == "error" for each in sarif["results"]) == (code == 1)
+    assert table(report, context)[-1].startswith("The check failed" if code else "The check passed")
+
+
+@pytest.mark.parametrize(("report", "said"), [
+    (report_of(replace(OUTAGE, severity="warning")), "The check passed."),
+    (report_of(workloads=0), "The check failed: no workload could be checked."),
+    (report_of(OUTAGE, unchecked=(OVERLAY, GATES)), "The check failed: 1 error, 1 unread input, 1 field to review."),
+    (report_of(unchecked=(OVERLAY._replace(about="failure"),)),
+     "The check failed: 0 errors, 0 unread inputs, 0 fields to review, 1 untested failure."),
+])
+def test_the_page_has_the_verdict_of_the_default_gate(report, said):
+    view = as_view(report, is_final=True)
+    assert (view.verdict.en, view.has_passed) == (said, report.exit_code(DEFAULT_GATE) == 0)
 
 
 def test_sarif_describes_every_rule_and_leaves_out_accepted_findings():
@@ -187,6 +208,7 @@ def test_unchecked_parts_are_grouped_and_commands_are_not_wrapped():
         "Not checked",
         "  - Deployment cart (app.yaml:3), Deployment web (app.yaml:3): readiness gates are not simulated.",
         "  - deploy/overlays/eu: it must be rendered.", f"      {PIPELINE}",
+        "The check failed: 0 errors, 1 unread input, 2 fields to review.",
     ]
     assert nothing_checked(report).endswith(f"it must be rendered; run: {PIPELINE}")
 

@@ -1,5 +1,6 @@
 """The causes that a finding can have. Their ids are public, because Check documents and baselines refer to them."""
 
+from collections.abc import Collection
 from typing import NamedTuple, get_args
 
 from orrery.kernel import localized
@@ -7,6 +8,8 @@ from orrery.records.checks import Severity
 
 NOT_CHECKED = "not-checked"  # stands in for a cause in --fail-on, `accept` and reports
 SEVERITIES: tuple[Severity, ...] = get_args(Severity)  # the worst first
+UNKNOWN_FIELD = "unknown-field"
+DEFAULT_GATE = ("error", UNKNOWN_FIELD, NOT_CHECKED)
 
 
 class FindingCause(NamedTuple):
@@ -61,6 +64,11 @@ CAUSES = {
     ),
 }
 _CLUSTER_WIDE = ("capacity", "control-plane")
+
+
+def gate_of(fail_on: Collection[str]) -> tuple[str, ...]:
+    """Returns everything that the words of --fail-on count. A severity below error includes the default gate."""
+    return (*fail_on, *DEFAULT_GATE) if any(each in fail_on for each in SEVERITIES[1:]) else (*fail_on,)
 
 
 def stable_subject(cause: str, subject: str) -> str:

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
-from orrery.check.causes import NOT_CHECKED, SEVERITIES
+from orrery.check.causes import NOT_CHECKED, SEVERITIES, gate_of
 from orrery.check.input.places import CoverageEntry, FilePlace, UncheckedPart
 from orrery.check.phrases import duration_text, short_name
 from orrery.check.settled_cluster import ClusterChange
@@ -205,16 +205,17 @@ class CheckReport:
 
     def counting(self, fail_on: Collection[str]) -> list[CheckFinding]:
         """Returns the findings that fail the check. `fail_on` lists causes and a minimum severity."""
-        least = max((SEVERITIES.index(each) for each in SEVERITIES if each in fail_on), default=-1)
+        gate = gate_of(fail_on)
+        least = max((SEVERITIES.index(each) for each in SEVERITIES if each in gate), default=-1)
         return [
             each for each in self.findings
             if not each.accepted and self.status_of(each) != "known"
-            and (SEVERITIES.index(each.severity) <= least or each.cause in fail_on)
+            and (SEVERITIES.index(each.severity) <= least or each.cause in gate)
         ]
 
     def counting_parts(self, fail_on: Collection[str]) -> list[UncheckedPart]:
         """Returns the unchecked parts that fail the check."""
-        parts = self.unchecked if NOT_CHECKED in fail_on else ()
+        parts = self.unchecked if NOT_CHECKED in gate_of(fail_on) else ()
         return [each for each in parts if not each.accepted and self.status_of(each) != "known"]
 
     def fails(self, fail_on: Collection[str]) -> bool:

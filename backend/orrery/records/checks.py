@@ -112,9 +112,12 @@ class UncheckedView(Model):
 
 class CheckReportView(Model):
     """A report, which is provisional until `is_final` is set. `kinds` holds the column titles, `coverage` counts the
-    files and objects, and `irrelevant` summarizes those that do not affect availability."""
+    files and objects, and `irrelevant` summarizes those that do not affect availability. `has_passed` and
+    `verdict` are those of `orrery check` with its default gate."""
     type: Literal["report"] = "report"
     is_final: bool
+    has_passed: bool
+    verdict: DisplayText
     nodes: int
     placements: int
     failures: int

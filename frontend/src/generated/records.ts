@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 5ff5338d0cc210fdaf5c8a6344e752753153f0bb0b8a01c604748777464806fa
+// schema sha256 5a99c284fac3f063b48fa3f3c68bee077ff7b32ab72ede4134b9a714d16f75eb
 
 export type Records = unknown;
 export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList;
@@ -3684,7 +3684,8 @@ export interface CheckNews {
 }
 /**
  * A report, which is provisional until `is_final` is set. `kinds` holds the column titles, `coverage` counts the
- * files and objects, and `irrelevant` summarizes those that do not affect availability.
+ * files and objects, and `irrelevant` summarizes those that do not affect availability. `has_passed` and
+ * `verdict` are those of `orrery check` with its default gate.
  */
 export interface CheckReportView {
   assumptions: (Words | string)[];
@@ -3694,6 +3695,7 @@ export interface CheckReportView {
   coverage: (Words | string)[];
   failures: number;
   findings: FindingView[];
+  has_passed: boolean;
   /**
    * @default []
    */
@@ -3708,6 +3710,7 @@ export interface CheckReportView {
    */
   type: "report";
   unchecked: UncheckedView[];
+  verdict: Words | string;
   workloads: number;
 }
 /**

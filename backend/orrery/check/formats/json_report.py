@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from orrery.check.formats.coverage import coverage_counts, statuses_of
 from orrery.check.formats.shared_text import ReportContext
+from orrery.check.formats.verdict import verdict
 from orrery.check.input.places import CoverageEntry
 from orrery.check.report import (
     EXIT_PASSED,
@@ -25,7 +26,8 @@ def as_json(report: CheckReport, context: ReportContext) -> str:
     counting_parts = {*report.counting_parts(context.fail_on)}
     return json.dumps({
         "format": JSON_FORMAT, "input": report.name, "passed": report.exit_code(context.fail_on) == EXIT_PASSED,
-        "nodes": report.nodes, "placements": report.placements, "failures": report.failures,
+        "verdict": verdict(report, context.fail_on), "nodes": report.nodes,
+        "placements": report.placements, "failures": report.failures,
         "workloads": report.workloads, "sampled": report.is_sampled, "coverage": coverage_counts(report),
         "baseline": report.baseline and {"resolved": report.baseline.resolved},
         "findings": [
@@ -37,7 +39,7 @@ def as_json(report: CheckReport, context: ReportContext) -> str:
         "notChecked": [
             {"subject": each.subject, "aspect": each.aspect, "about": each.about, "reason": each.reason,
              **each.place._asdict(), "command": each.command or None, "counts": each in counting_parts,
-             "baseline": report.status_of(each)}
+             "baseline": report.status_of(each), "accepted": each.accepted or None}
             for each in report.unchecked
         ],
         "assumptions": report.assumptions,

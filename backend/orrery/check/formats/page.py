@@ -2,11 +2,12 @@
 
 import yaml
 
-from orrery.check.causes import CAUSES
+from orrery.check.causes import CAUSES, DEFAULT_GATE
 from orrery.check.formats.coverage import coverage_phrases, irrelevant_phrases, part_names, part_place
+from orrery.check.formats.verdict import verdict
 from orrery.check.input.applied_fixes import PATCHES_BEGIN
 from orrery.check.phrases import KIND_TITLES, failure_text
-from orrery.check.report import CheckFinding, CheckReport, GridCell, OutageEffect, TriedFix
+from orrery.check.report import EXIT_PASSED, CheckFinding, CheckReport, GridCell, OutageEffect, TriedFix
 from orrery.records.checks import (
     CheckCellView,
     CheckFixView,
@@ -41,6 +42,7 @@ def as_view(report: CheckReport, *, is_final: bool) -> CheckReportView:
         findings=(*map(_finding, report.findings),), unchecked=(*unchecked,),
         assumptions=(*map(localize, report.assumptions),), coverage=(*map(localize, coverage_phrases(report)),),
         irrelevant=(*map(localize, irrelevant_phrases(report)),),
+        has_passed=report.exit_code(DEFAULT_GATE) == EXIT_PASSED, verdict=localize(verdict(report, DEFAULT_GATE)),
     )
 
 

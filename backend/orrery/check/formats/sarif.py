@@ -8,6 +8,7 @@ from orrery.check.causes import CAUSES, NOT_CHECKED, FindingCause, stable_subjec
 from orrery.check.formats.coverage import coverage_counts, part_names
 from orrery.check.formats.rule_help import RULE_HELP
 from orrery.check.formats.shared_text import ReportContext, details, headline, reason_and_command, with_aspect
+from orrery.check.formats.verdict import verdict
 from orrery.check.input.places import UncheckedPart
 from orrery.check.report import EXIT_NOTHING_CHECKED, CheckFinding, CheckReport
 
@@ -17,17 +18,23 @@ _BASELINE_STATES = {"new": "new", "worse": "updated", "known": "unchanged"}
 
 def as_sarif(report: CheckReport, context: ReportContext) -> str:
     """Returns the report as SARIF. Accepted findings are left out, because GitHub ignores `suppressions`. Findings
-    from the baseline are kept, or GitHub would mark their alerts as fixed."""
+    from the baseline are kept, or GitHub would mark their alerts as fixed. Whatever fails the check is an error."""
+    counting = {each.number for each in report.counting(context.fail_on)}
+    counting_parts, code = {*report.counting_parts(context.fail_on)}, report.exit_code(context.fail_on)
     results = [
-        _result(report, each, each.cause, each.severity, f"{each.sentence}\n{details(each, context)}")
+        _result(
+            report, each, each.cause, "error" if each.number in counting else each.severity,
+            f"{each.sentence}\n{details(each, context)}",
+        )
         for each in report.findings if not each.accepted
     ]
     for part, name in part_names([each for each in report.unchecked if not each.accepted]).items():
         text = f"{name} was {'only partly' if part.aspect else 'not'} checked: {reason_and_command(part)}"
-        results.append(_result(report, part, NOT_CHECKED, "note", text))
+        results.append(_result(report, part, NOT_CHECKED, "error" if part in counting_parts else "note", text))
     driver = {"name": "orrery check", "version": __version__, "rules": [*map(_rule, _RULES)]}
     invocation = {
-        "executionSuccessful": report.exit_code(context.fail_on) != EXIT_NOTHING_CHECKED,
+        "executionSuccessful": code != EXIT_NOTHING_CHECKED, "exitCode": code,
+        "exitCodeDescription": verdict(report, context.fail_on),
         "toolExecutionNotifications": [{"level": "note", "message": {"text": text}} for text in report.assumptions],
     }
     return json.dumps({

@@ -16,10 +16,11 @@ _CONTROL = re.compile(r"[\x00-\x09\x0b-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
 
 class ReportContext(NamedTuple):
     """What the formats need to know about the command line. `command_for` returns the command that plays a failure on
-    the page, skipping the given number of seconds."""
+    the page, skipping the given number of seconds. `saving` is the command that prints a baseline."""
 
     fail_on: Collection[str]
     command_for: Callable[[Occasion, int], str]
+    saving: str = "orrery check PATH -o json"
 
 
 def printable(text: str) -> str:

@@ -15,11 +15,13 @@ from orrery.check.formats.shared_text import (
     story_lines,
     with_aspect,
 )
+from orrery.check.formats.verdict import accepting_document, last_line
 from orrery.check.input.places import UncheckedPart
 from orrery.check.phrases import KIND_TITLES, NAMED, few, short_name
 from orrery.check.report import BaselineStatus, CheckFinding, CheckReport, GridCell, ServiceRow
 
 LONGEST_GRID = 60  # rows; a longer grid shows only the rows that have a finding
+MOST_ACCEPTED = 10  # entries of each kind in the suggested Check document
 _COLOURS = {
     "down": "red", "needs": "red", "stuck": "magenta", "partly": "yellow", "unknown": "yellow", "ok": "green",
     "stand-in": "yellow", "error": "red", "warning": "yellow", "+": "green", "-": "red",
@@ -62,8 +64,11 @@ def table_lines(report: CheckReport, context: ReportContext, width: int, paint: 
     yield from section("Not checked", [*_unchecked(report, wrapped)])
     yield from section("Irrelevant to availability", bullets(irrelevant_phrases(report)))
     yield from section("Assumed", bullets(report.assumptions))
+    accepting = map(printable, accepting_document(report, context.fail_on, MOST_ACCEPTED))
+    yield from section("A Check document that accepts what fails this check", [f"  {each}" for each in accepting])
     if report.workloads or report.findings:
         yield from ("", summary)
+    yield printable(last_line(report, context.fail_on, context.saving))
 
 
 def _known(report: CheckReport) -> Iterator[str]:

@@ -19,9 +19,11 @@ from orrery.cli.options import MOST_PLACEMENTS, ray_option
 if TYPE_CHECKING:
     from orrery.check.baseline import SavedReport
     from orrery.check.formats.shared_text import ReportContext
+    from orrery.check.plan import CheckOptions
     from orrery.check.report import CheckFinding, CheckReport, Occasion
 
 WIDEST = 120
+USUAL_PLACEMENTS = 3
 
 
 @click.command()
@@ -33,15 +35,15 @@ WIDEST = 120
 @click.option("-o", "--output", type=click.Choice(["table", "json", "junit", "sarif"]), default="table",
               show_default=True, help="The output format.")
 @click.option(
-    "--fail-on", default="error", show_default=True, metavar="LIST",
+    "--fail-on", default="error,unknown-field,not-checked", show_default=True, metavar="LIST",
     help="A comma-separated list of the findings that cause exit code 1: a minimum severity (error, warning or note), "
-    "a cause such as one-replica, not-checked, or never.",
+    "a cause such as one-replica, not-checked, or never. warning and note include the default list.",
 )
 @click.option(
     "--baseline", type=click.Path(path_type=Path), metavar="REPORT.json",
     help="An earlier report, saved with -o json. Only findings that are new or more severe cause exit code 1.",
 )
-@click.option("--placements", type=click.IntRange(1, MOST_PLACEMENTS), default=3, show_default=True,
+@click.option("--placements", type=click.IntRange(1, MOST_PLACEMENTS), default=USUAL_PLACEMENTS, show_default=True,
               help="How many different Pod placements to try for manifests. A dump uses its existing placement.")
 @click.option(
     "--in-place", is_flag=True, help="Upgrade each node in place instead of adding a replacement first."
@@ -61,7 +63,7 @@ def command(
     PATH is a file or folder containing manifests or a cluster dump, or - for standard input. Using copies of a
     simulated cluster, Orrery takes down each node and zone, drains each node, upgrades all nodes, and rolls out each
     workload. The report shows which Services went down, for how long and why, and which patch helped. No real cluster
-    is contacted, and Secret values are replaced as they are read.
+    is contacted. Secrets, and all other values that the check does not need, are replaced as they are read.
 
     \b
       orrery check deploy/
@@ -72,14 +74,16 @@ def command(
     Use a Check document to declare start-up times and dependencies and to accept known outages: see "Check your own
     application" and "Check every pull request" in the manual, which 'orrery serve' shows at /manual/.
 
-    The exit code is 1 if a finding matches --fail-on. Otherwise it is 0, or 2 if no workload could be checked.
+    The exit code is 1 if something matches --fail-on: by default an error, an unknown field, or anything that was not
+    checked. Otherwise it is 0, or 2 if no workload could be checked.
     """
     from orrery.check.baseline import is_known, with_baseline
     from orrery.check.copiers import Copier, LocalCopier
     from orrery.check.formats.shared_text import ReportContext, baseline_caveat, nothing_checked, printable
+    from orrery.check.formats.verdict import last_line
     from orrery.check.pipeline import check
     from orrery.check.plan import CheckOptions
-    from orrery.check.report import EXIT_NOTHING_CHECKED
+    from orrery.check.report import EXIT_FAILED, EXIT_NOTHING_CHECKED
     from orrery.cli.own_files import read_application
     from orrery.cli.progress import Progress
     from orrery.cluster import BootFailure
@@ -118,10 +122,13 @@ def command(
         raise click.ClickException(f"{application.name} could not be checked: {error}.") from None
     if saved is not None:
         report = with_baseline(report, saved)
-    _print(report, ReportContext(counted, partial(_watch_command, paths, config)), output)
+    saving = _saving_command(paths, config, options)
+    _print(report, ReportContext(counted, partial(_watch_command, paths, config), saving), output)
     code = report.exit_code(counted)
     if remark := nothing_checked(report) if code == EXIT_NOTHING_CHECKED else baseline_caveat(report):
         click.echo(printable(f"orrery: {remark}"), err=True)
+    if code == EXIT_FAILED and output != "table":
+        click.echo(printable(last_line(report, counted, saving)), err=True)
     return code
 
 
@@ -157,6 +164,14 @@ def _watch_command(paths: Sequence[str], config: Path | None, occasion: Occasion
     words += ["--config", str(config)] if config is not None else []
     words += ["--placement", str(occasion.placement)] if occasion.placement > 1 else []
     return shlex.join([*words, "--failure", occasion.failure.id, *(("--skip", str(skip_s)) if skip_s else ())])
+
+
+def _saving_command(paths: Sequence[str], config: Path | None, options: CheckOptions) -> str:
+    """Returns the shell command that prints a baseline for this check."""
+    words = ["orrery", "check", *paths, *(("--config", str(config)) if config is not None else ())]
+    words += ["--placements", str(options.placements)] if options.placements != USUAL_PLACEMENTS else []
+    words += ["--in-place"] * options.in_place + ["--quick"] * options.quick
+    return shlex.join([*words, "--fail-on", "never", "-o", "json"])
 
 
 def _print(report: CheckReport, context: ReportContext, output: str) -> None:

@@ -7,9 +7,10 @@ export const check = {
   'check.chooseFolder': 'Choose a folder',
   'check.example': 'Try the demo shop',
   'check.shop': 'The demo shop',
-  'check.staysHere': 'Nothing leaves this browser. Secret values are replaced as the files are read.',
+  'check.staysHere':
+    'Nothing leaves this browser, and only this tab keeps the files. Secrets are replaced as the files are read.',
   'check.goesToServer':
-    'The files are sent to this Orrery server. The server stores their objects only if you choose to watch a run. Secret values are replaced as the files are read.',
+    'The files are sent to this Orrery server. The server stores their objects only if you choose to watch a run. Secrets are replaced as the files are read. In the browser, only this tab keeps the files.',
   'check.export': 'For a Helm chart, save the output of helm template. To export a running cluster, run:',
   'check.onlyPresenter': 'In a class, only the presenter can check files. On your own machine, use orrery check.',
   'check.noFiles': 'The folder has no files ending in .yaml, .yml or .json.',
@@ -24,6 +25,13 @@ export const check = {
   'check.again': 'Check again',
   'check.other': 'Check other files',
   'check.unfinished': 'The check is not complete.',
+  'check.loses.files':
+    'These files are too large for the browser’s storage. After a reload, the report and the fixes are kept, but you will have to choose the files again.',
+  'check.loses.report':
+    'This report is too large for the browser’s storage. After a reload, only the applied fixes are kept.',
+  'check.loses.fixes':
+    'The browser’s storage is full or turned off, so a reload would lose this check. Save the patches first.',
+  'check.lacksFiles': 'The browser could not keep your files. Choose {name} again to continue with the same fixes.',
   'check.found': '{name}: {count} findings in {failures} {failures|failure|failures} tested',
   'check.foundOne': '{name}: 1 finding in {failures} {failures|failure|failures} tested',
   'check.foundNone': '{name}: no findings in {failures} {failures|failure|failures} tested',

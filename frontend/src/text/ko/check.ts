@@ -7,9 +7,10 @@ export const check = {
   'check.chooseFolder': '디렉터리 선택',
   'check.example': '데모 쇼핑몰로 해 보기',
   'check.shop': '데모 쇼핑몰',
-  'check.staysHere': '파일은 이 브라우저 밖으로 나가지 않습니다. Secret의 값은 읽을 때 임시 값으로 바꿉니다.',
+  'check.staysHere':
+    '파일은 이 브라우저 밖으로 나가지 않고 이 탭에만 보관됩니다. 비밀 값은 읽을 때 임시 값으로 바꿉니다.',
   'check.goesToServer':
-    '파일은 이 Orrery 서버로 전송됩니다. 오브젝트는 재생해서 본 실행에만 저장됩니다. Secret의 값은 읽을 때 임시 값으로 바꿉니다.',
+    '파일은 이 Orrery 서버로 전송됩니다. 오브젝트는 재생해서 본 실행에만 저장됩니다. 비밀 값은 읽을 때 임시 값으로 바꿉니다. 브라우저에서는 이 탭에만 파일을 보관합니다.',
   'check.export': '차트는 helm template의 출력을 저장해서 쓰세요. 실행 중인 클러스터는 다음과 같이 내보냅니다.',
   'check.onlyPresenter': '수업 중에는 발표자만 파일을 검사할 수 있습니다. 내 컴퓨터에서는 orrery check를 쓰세요.',
   'check.noFiles': '디렉터리에 .yaml, .yml, .json 파일이 없습니다.',
@@ -24,6 +25,13 @@ export const check = {
   'check.again': '다시 검사',
   'check.other': '다른 파일',
   'check.unfinished': '검사가 끝나지 않았습니다.',
+  'check.loses.files':
+    '파일이 너무 커서 브라우저에 보관할 수 없습니다. 새로 고치면 보고서와 해결책은 남지만 파일은 다시 선택해야 합니다.',
+  'check.loses.report': '보고서가 너무 커서 브라우저에 보관할 수 없습니다. 새로 고치면 적용한 해결책만 남습니다.',
+  'check.loses.fixes':
+    '브라우저 저장소가 가득 찼거나 꺼져 있어 새로 고치면 이 검사가 사라집니다. 먼저 패치를 저장하세요.',
+  'check.lacksFiles':
+    '브라우저가 파일을 보관하지 못했습니다. 적용한 해결책을 유지한 채 계속하려면 파일을 다시 선택하세요: {name}',
   'check.found': '{name}: 장애 {failures}개에서 문제 {count}개 발견',
   'check.foundOne': '{name}: 장애 {failures}개에서 문제 1개 발견',
   'check.foundNone': '{name}: 장애 {failures}개에서 발견된 문제 없음',

@@ -8,6 +8,7 @@
   import CoverageNotes from './CoverageNotes.svelte';
   import DropZone from './DropZone.svelte';
   import FailureGrid from './FailureGrid.svelte';
+  import FilePickers from './FilePickers.svelte';
   import { droppedIn } from './files';
   import FindingList from './FindingList.svelte';
   import FindingPanel from './FindingPanel.svelte';
@@ -64,6 +65,11 @@
       <header class="aligned wrapping between gap-4-16">
         <div class="min-w-0">
           <h2 class="text-24 break-anywhere" data-testid="check-headline">{headline}</h2>
+          {#if report && isWhole}
+            <p class={{ 'text-amber': !report.has_passed }} data-testid="check-verdict" data-passed={report.has_passed}>
+              <b>{localize(report.verdict)}</b>
+            </p>
+          {/if}
           {#if report && !checking.isOutdated}
             <p
               class="coverage break-anywhere {report.unchecked.length > 0 ? 'text-amber' : 'muted'}"
@@ -84,7 +90,7 @@
               aria-label={t('view.check')}
             ></progress>
             <button class="button" onclick={() => checking.stop()} data-testid="check-stop">{t('check.stop')}</button>
-          {:else if !isWhole}
+          {:else if !isWhole && !checking.lacksFiles}
             <span class="text-amber" role="status">{t('check.unfinished')}</span>
             <button class="button" onclick={() => checking.check(applied)} data-testid="check-again">
               <Icon name="again" size={1} />{t('check.again')}
@@ -98,6 +104,14 @@
       {#if checking.error}<p class="notice red" role="alert" data-testid="check-error">
           {localize(checking.error)}
         </p>{/if}
+      {#if checking.lacksFiles}
+        <div class="notice brass aligned wrapping gap-4-8" data-testid="check-lacks-files">
+          <span class="grow said">{t('check.lacksFiles', { name })}</span>
+          <FilePickers />
+        </div>
+      {:else if checking.loss !== 'nothing'}
+        <p class="notice brass" role="status" data-testid="check-loss">{t(`check.loses.${checking.loss}`)}</p>
+      {/if}
       {#if applied.length > 0}
         <div class="notice brass aligned wrapping gap-4-8" data-testid="check-applied">
           <span class="grow said">
@@ -112,7 +126,12 @@
             >
               <Icon name="save" size={1} />{t('check.save')}
             </button>{/if}
-          <button class="button small" onclick={() => checking.check(applied.slice(0, -1))} data-testid="check-undo">
+          <button
+            class="button small"
+            onclick={() => checking.check(applied.slice(0, -1))}
+            disabled={checking.lacksFiles}
+            data-testid="check-undo"
+          >
             <Icon name="undo" size={1} />{t('check.undo')}
           </button>
         </div>

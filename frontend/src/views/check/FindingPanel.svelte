@@ -75,7 +75,7 @@
     <div class="toolbar rigid on-card">
       {#if watch}<button
           class="button grow"
-          disabled={checking.isOpening}
+          disabled={checking.isOpening || checking.lacksFiles}
           onclick={() => checking.watch(watch)}
           data-testid="check-watch"
         >
@@ -85,7 +85,7 @@
         {const fixable = $derived({ ...finding, fix: finding.fix })}
         <button
           class="button primary grow"
-          disabled={checking.isOpening}
+          disabled={checking.isOpening || checking.lacksFiles}
           onclick={() => checking.check([...checking.applied, fixable])}
           data-testid="check-apply"
         >

@@ -1,0 +1,82 @@
+"""The verdict of a check: what fails it, and how to let that pass."""
+
+import json
+from collections.abc import Collection, Iterator
+
+from orrery.check.causes import NOT_CHECKED, SEVERITIES, UNKNOWN_FIELD
+from orrery.check.input.places import UncheckedPart
+from orrery.check.report import EXIT_PASSED, CheckFinding, CheckReport
+from orrery.kernel import localized
+
+_SEVERITY_COUNTS = {
+    "error": (localized("1 error", "오류 1개"), localized("{count} errors", "오류 {count}개", count=0)),
+    "warning": (localized("1 warning", "경고 1개"), localized("{count} warnings", "경고 {count}개", count=0)),
+    "note": (localized("1 note", "참고 1개"), localized("{count} notes", "참고 {count}개", count=0)),
+}
+_COUNTS = _SEVERITY_COUNTS | {
+    "input": (
+        localized("1 unread input", "읽지 못한 입력 1개"),
+        localized("{count} unread inputs", "읽지 못한 입력 {count}개", count=0),
+    ),
+    "field": (
+        localized("1 field to review", "검토할 필드 1개"),
+        localized("{count} fields to review", "검토할 필드 {count}개", count=0),
+    ),
+    "failure": (
+        localized("1 untested failure", "시험하지 못한 장애 1개"),
+        localized("{count} untested failures", "시험하지 못한 장애 {count}개", count=0),
+    ),
+}
+_ALWAYS_COUNTED = ("error", "input", "field")
+
+
+def _failing(report: CheckReport, fail_on: Collection[str]) -> dict[str, list[CheckFinding | UncheckedPart]]:
+    """Groups what fails the check by the keys of `_COUNTS`."""
+    groups: dict[str, list[CheckFinding | UncheckedPart]] = {name: [] for name in _COUNTS}
+    for finding in report.counting(fail_on):
+        is_field = finding.cause == UNKNOWN_FIELD and finding.severity != SEVERITIES[0]
+        groups["field" if is_field else finding.severity].append(finding)
+    for part in report.counting_parts(fail_on):
+        is_field = part.aspect not in ("", part.place.file)  # a replaced definition has its file as its aspect
+        groups["failure" if part.about == "failure" else "field" if is_field else "input"].append(part)
+    return groups
+
+
+def verdict(report: CheckReport, fail_on: Collection[str]) -> str:
+    """Returns a sentence that says whether the check has passed, and counts what fails it."""
+    if report.exit_code(fail_on) == EXIT_PASSED:
+        return localized("The check passed.", "검사를 통과했습니다.")
+    if not report.fails(fail_on):
+        return localized("The check failed: no workload could be checked.", "검사 실패: 검사한 워크로드가 없습니다.")
+    counts = [
+        _COUNTS[name][0] if len(group) == 1 else _COUNTS[name][1].filled({"count": len(group)})
+        for name, group in _failing(report, fail_on).items() if group or name in _ALWAYS_COUNTED
+    ]
+    return localized("The check failed: {counts}.", "검사 실패: {counts}.", counts=counts)
+
+
+def last_line(report: CheckReport, fail_on: Collection[str], saving: str) -> str:
+    """Returns the verdict and the ways to pass. `saving` is the command that prints a baseline."""
+    if not report.fails(fail_on) or not report.workloads:
+        return verdict(report, fail_on)
+    return (
+        f"{verdict(report, fail_on)} To accept them, list them under \"accept\" in a Check document and add that file "
+        f"to the input. Or save a baseline with \"{saving} > baseline.json\", and pass it with --baseline."
+    )
+
+
+def accepting_document(report: CheckReport, fail_on: Collection[str], most: int) -> Iterator[str]:
+    """Yields the lines of a Check document that accepts what fails the check, with up to `most` entries of each
+    group."""
+    groups = _failing(report, fail_on).values()
+    if not report.workloads or not any(groups):
+        return
+    yield from ("apiVersion: orrery.dev/v1", "kind: Check", "accept:")
+    for group in groups:
+        for entry in group[:most]:
+            cause = entry.cause if isinstance(entry, CheckFinding) else NOT_CHECKED
+            aspect = f", aspect: {json.dumps(entry.aspect, ensure_ascii=False)}" if entry.aspect else ""
+            name = json.dumps(entry.subject, ensure_ascii=False)
+            yield f"  - {{name: {name}, cause: {cause}{aspect}, reason: reviewed}}"
+        if len(group) > most:
+            yield f"  # {len(group) - most} more; -o json has their subjects and aspects"
