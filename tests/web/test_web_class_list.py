@@ -18,10 +18,30 @@ TABLES = {
     "quoted": '"id","name","note"\n"0071","김하나","a, ""b"";\nc"\n" 0072 ", "Bo  O\'Neil",""\n',
     "protected ids": "id,name\n'0071,김하나\n\"=\"\"0072\"\"\",Bo O'Neil\n",
     "title": "명단,,,\n,,,\n번호,학과,학 번,이름\n1,전산,0071,김하나\n,,,\n2,전산,0072,Bo O'Neil\n\n",
-    "row numbers": "1,전산,0071,김하나,2\n2,전산,0072,Bo O'Neil,3\n",
-    "unknown header": "Matrikel;Nachname\n0071;김하나\n0072;Bo O'Neil\n",
+    "row numbers": "1,0071,김하나,2\n2,0072,Bo O'Neil,3\n",
+    "unknown header": "Matrikel;Teilnehmer\n0071;김하나\n0072;Bo O'Neil\n",
     "two names": "First name,Last name,ID number,Email\n김하나,,0071,a@example.org\nBo,O'Neil,0072,b@example.org\n",
     "empty column": "Student,ID,SIS User ID\n김하나,0071,\nBo O'Neil,0072,\n",
+    "side by side": "학번,이름,학번,이름\n0071,김하나,0072,Bo O'Neil\n",
+    "side by side, names first": "Name 1,ID 1,,Name 2,ID 2\n김하나,0071,,Bo O'Neil,0072\n",
+    "an empty block": "번호,학번,이름,번호,학번,성명\n1,0071,김하나,3,,\n2,0072,Bo O'Neil,4,,\n",
+    "repeated header": "명단\n학번,이름\n0071,김하나\n명단\n학번,이름\n0072,Bo O'Neil\n",
+    "second header in another order": "id,name\n0071,김하나\nName,Student ID\nBo O'Neil,0072\n",
+    "title with a heading": "담당교수,성명,홍길동\n2026학년도 1학기\n학번,이름\n0071,김하나\n0072,Bo O'Neil\n",
+    "total in another column": "번호,학번,이름\n1,0071,김하나\n2,0072,Bo O'Neil\n3,,\n합계,,2\n",
+    "total under the names": "name,id\n김하나,0071\nBo O'Neil,0072\nTotal,2\n",
+    "total without a header": "0071,김하나\n0072,Bo O'Neil\n합계,2명\n",
+    "full and first name": "id,name,first name\n0071,김하나,하나\n0072,Bo O'Neil,Bo\n",
+    "sex": "학번,이름,성\n0071,김하나,여\n0072,Bo O'Neil,남\n",
+    "two spellings": "학번,이름(한글),이름(영문)\n0071,김하나,Hana Kim\n0072,Bo O'Neil,Bo O'Neil\n",
+    "Canvas": (
+        "Student,ID,SIS User ID,SIS Login ID,Section,Quiz 1 (881)\n,,,,,Manual Posting\n    Points Possible,,,,,10.00\n"
+        "김하나,5501,0071,hana,A,9\nBo O'Neil,5502,0072,bo,A,7\n\"Student, Test\",5503,,8f2c,A,\n"
+    ),
+    "Moodle": (
+        "First name,Last name,ID number,Institution,Department,Email address,Course total (Real)\n"
+        "김하나,,0071,,CS,a@example.org,-\nBo,O'Neil,0072,,CS,b@example.org,7.00\nOverall average,,,,,,7.00\n"
+    ),
 }
 
 
@@ -30,7 +50,34 @@ def test_one_damaged_name_does_not_refuse_the_list():
 
 
 def test_a_list_of_a_western_excel_is_read():
-    assert [each.name for each in read_class_list("id;name\n1;José Müller\n".encode("cp1252"))] == ["José Müller"]
+    for name in ("José Müller", "Ana Conceição", "Sean O’Neil"):
+        listed = read_class_list(f"id;name\n1001;{name}\n1002;Tom Smith\n".encode("cp1252"))
+        assert listed == [("1001", name), ("1002", "Tom Smith")]
+
+
+@pytest.mark.parametrize("total", [
+    "합계,2명", "총 2명,", "계,2", ",총원: 2명", "Total:,2 students", "Grand Total,2", "Count,2", "평균,", "이하 여백,",
+])
+def test_a_total_is_not_a_student(total):
+    assert read_class_list(f"{TABLES['header']}{total}\n".encode("cp949")) == STUDENTS
+
+
+def test_blocks_side_by_side_are_read_one_after_the_other():
+    text = "학번,이름,학번,이름,학번,이름\n01,가,03,다,05,마\n02,나,04,라,,\n합계,5명,,,,\n"
+    assert read_class_list(text.encode()) == [("01", "가"), ("02", "나"), ("03", "다"), ("04", "라"), ("05", "마")]
+
+
+@pytest.mark.parametrize(("text", "names"), [
+    ("ID,Name,First name\n1001,Smith,Anna\n1002,Smith,Tom\n", ["Anna Smith", "Tom Smith"]),
+    ("ID,Surname,Name\n1001,Smith,Anna\n", ["Anna Smith"]),
+    ("ID,Last name,First name,Middle name\n1001,Smith,Anna,May\n1002,Smith,Tom,\n", ["Anna May Smith", "Tom Smith"]),
+    ("Matrikelnummer;Name;Vorname\n1001;Weiß;Eva\n", ["Eva Weiß"]),
+    ("이름,성,ID 번호,이메일 주소\n하나,김,0071,a@example.org\n", ["김 하나"]),
+    ("id,name\n1001,Sum\nsum2,Sum Lee\n", ["Sum", "Sum Lee"]),
+    ("jdoe,John Doe\nasmith2,Ann Smith\nbo3,Bo Lee\n", ["John Doe", "Ann Smith", "Bo Lee"]),
+])
+def test_no_name_and_no_part_of_a_name_is_dropped(text, names):
+    assert [each.name for each in read_class_list(text.encode())] == names
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp949", "utf-16"])
@@ -54,15 +101,29 @@ def test_a_list_may_have_one_column_or_commas_in_names(text, students):
 @pytest.mark.parametrize(("data", "said"), [
     (b"", "needs 1 to 2000"),
     (b"id,name\n", "needs 1 to 2000"),
-    (b"".join(b"%d,a\n" % (1000 + at) for at in range(MOST_LISTED + 1)), "needs 1 to 2000"),
+    (b"id,name\n" + b"".join(b"%d,a\n" % (1000 + at) for at in range(MOST_LISTED + 1)), "needs 1 to 2000"),
     (b"PK\3\4abc", "CSV UTF-8"),
-    (b"1,\x81\x8d\n", "CSV UTF-8"),
+    (bytes(range(256)), "CSV UTF-8"),
     (b"id,name\n1,a\n\n1,b\n", "lines 2 and 4 have the same id 1"),
     (b"id,name\n1,a\n,b\n", "line 3 is missing"),
     (b"id,name\n2.02601E+11,a\n", "line 2: Excel has rounded"),
     (b"id,name\n1," + b"a" * 101, "line 2 has an id or name longer than"),
     (b'id,name\n1,"a\n2,b\n', "line 2 has an unclosed quotation mark"),
     (b"0071,Hana,5550101\n0072,Bo,5550102\n", "which column contains the ids"),
+    (b"0071,Hana,0073,Al\n0072,Bo,0074,Cy\n", "which column contains the ids"),
+    ("20240101,컴퓨터공학과,김민준\n20240102,컴퓨터공학과,이서연\n".encode(), "contains the names: use a header row"),
+    (b"0071,Physics\n0072,Physics\n", "which column contains the names"),
+    (b"0071,Hana,Student\n0072,Bo,Student\n", "which column contains the names"),
+    (b"id,participant\n0071,Hana\n", "which column contains the names"),
+    (b"id,name,name\n0071,Kim,Hana\n", "which column contains the names"),
+    (b"id,name\n0071,Kim, Hana\n0072,Bo\n", "line 2 has 'Hana' in a column without a heading"),
+    (b"id,name,\n0071,Kim,Hana\n", "line 2 has 'Hana' in a column without a heading"),
+    (b"id,name,,\n0071,Hana,0073,Al\n0072,Bo,,\n", "line 2 has '0073' in a column without a heading"),
+    (b"0071,Hana\nid,name\n0072,Bo\n", "line 1 looks like a student, but is above the header"),
+    (b"id;name\n0071;Hana\n0072;Bo\nGesamt;2\n", "line 4 does not look like a student"),
+    ("학번,이름\n0071,김하나\n담당교수,홍길동\n".encode(), "line 3 does not look like a student"),
+    (b"id,name,note\n0071,Hana,\n,,Bo\n", "line 3 is missing"),
+    ("id;name\n1001;Eva Größ\n1002;Tom Smith\n".encode("cp1252"), "line 2: the name .* looks garbled"),
 ], ids=lambda value: value if isinstance(value, str) else "")
 def test_a_list_that_is_not_clear_is_refused_with_the_place(data, said):
     with pytest.raises(ValueError, match=said):
