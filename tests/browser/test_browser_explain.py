@@ -1,6 +1,11 @@
 """The explain view schedules the Pods of a cluster file, compares decisions after a change, and suggests fixes."""
 
+import json
+import re
+from pathlib import Path
+
 import pytest
+import yaml
 from browser_stage import Stage
 
 pytestmark = pytest.mark.integration
@@ -158,3 +163,29 @@ def test_an_invalid_pod_is_marked_at_its_field_and_the_others_are_scheduled(stag
     stage.wait("the editor's margin marks the error", lambda: stage.page.locator(".cm-lint-marker-error").count())
     _decided(stage, 0, "large")
     _decided(stage, 2, "nowhere")
+
+
+def test_a_json_file_is_fixed_restored_and_chosen_again(stage: Stage, tmp_path: Path) -> None:
+    node = next(yaml.safe_load_all(NODE.format(name="gpu", cordoned="false", cpu="4", image="shop:1")))
+    node["spec"] = {"taints": [{"key": "gpu", "effect": "NoSchedule"}]}
+    pod = next(yaml.safe_load_all(POD.format(name="web", cpu="1")))
+    file = tmp_path / "cluster.json"
+
+    def choose(text: str) -> None:
+        file.write_text(text, encoding="utf-16")  # as PowerShell does
+        with stage.page.expect_file_chooser() as chooser:
+            stage.page.get_by_role("button", name="Files").click()
+        assert stage.part("explain-files").input_value() == "", "a browser reports a choice only if it is another one"
+        chooser.value.set_files(file)
+
+    stage.open()
+    stage.go("explain")
+    choose(json.dumps({"apiVersion": "v1", "kind": "List", "items": [node, pod]}, indent=4))
+    stage.part("explain-fixes").locator("li", has_text="oleration").get_by_test_id("explain-fix").click()
+    stage.expect(lambda: "gpu" in stage.text("explain-moves") and stage.part("explain-problems").count() == 0)
+    stage.part("explain-back").click()
+    stage.expect(lambda: stage.part("explain-back").is_disabled())
+
+    choose(yaml.safe_dump(node) + yaml.safe_dump(pod))
+    said = stage.wait("the new text is judged", lambda: stage.text("explain-problems"))
+    assert "missing ---" in said and len(re.findall(r"line \d+", said)) == 1, said

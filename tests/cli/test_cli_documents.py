@@ -192,8 +192,8 @@ def test_a_file_is_read_the_same_however_it_was_saved_or_copied(
     for name, data in variants.items():
         file.write_bytes(data)
         assert read(file, capsys) == wanted, name
-    file.write_bytes(text.encode("ascii", "ignore") + "# don’t\n".encode("cp1252"))  # in CP949 a rare syllable
-    with pytest.raises(Exception, match=r"line \d+ is not UTF-8"):
+    file.write_bytes(text.encode("ascii", "ignore") + bytes(range(256)))
+    with pytest.raises(Exception, match="it is not a text file"):
         read(file, capsys)
 
 

@@ -30,8 +30,7 @@ ODD = {
     "missing": "cannot be read: No such file or directory",
     "folder/file": "cannot be read: No such file or directory",
     "x" * 5000: "",
-    "binary": "line 1 is not UTF-8",
-    "latin1": "line 1 is not UTF-8",
+    "binary": "it is not a text file",
     "huge": "it is larger than",
     "half": "",
     "number": "",
@@ -52,8 +51,7 @@ def refused(arguments: list[str], capsys: pytest.CaptureFixture[str]) -> str:
 def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.chdir(tmp_path)
     (tmp_path / "folder").mkdir()
-    (tmp_path / "binary").write_bytes(b"\x7f\xca\x00\xff")
-    (tmp_path / "latin1").write_bytes(b"a: c\xe9")
+    (tmp_path / "binary").write_bytes(bytes(range(256)))
     (tmp_path / "half").write_text('{"a": ')
     (tmp_path / "number").write_text("5")
     (tmp_path / "cluster.yaml").write_text(CLUSTER)

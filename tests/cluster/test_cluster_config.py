@@ -1,5 +1,6 @@
 """Reading cluster files, and the error messages for invalid ones."""
 
+import gzip
 import re
 from pathlib import Path
 
@@ -301,7 +302,7 @@ def test_supported_controller_manager_flags_take_effect() -> None:
             "line 5, etcd.external.endpoints[0]: 'etcd1:2379' is not an endpoint; for example, write "
             "https://etcd1.example.com:2379",
         ),
-        (HEAD + HEAD, "line 3: the key apiVersion appears twice; remove one of them"),
+        (HEAD + "workers: 1\nworkers: 2\n", "line 4: the key workers appears twice; remove one of them"),
         (HEAD + "---\n" + HEAD, "line 4: a second ClusterConfiguration; keep one of them"),
         (OURS + "workers: 0\n", "line 3, workers: must be a whole number from 1 to 200, not 0"),
         (OURS + "workers: [{cpu: lots}]\n", "line 3, workers[0].cpu: 'lots' is not a positive quantity; for "
@@ -321,8 +322,8 @@ def test_errors_name_the_line_the_field_and_a_remedy(text: str, sentence: str) -
 
 def test_a_binary_file_is_rejected_with_a_clear_message(tmp_path: Path) -> None:
     path = tmp_path / "cluster.yaml"
-    path.write_bytes(b"\xff\xfd")
-    with pytest.raises(ConfigError, match="line 1 is not UTF-8"):
+    path.write_bytes(gzip.compress(HEAD.encode()))
+    with pytest.raises(ConfigError, match="it is not a text file"):
         load(path)
 
 

@@ -8,9 +8,9 @@ ROOT = Path(__file__).resolve().parents[2]
 FOLDER = ROOT / "backend" / "orrery" / "site" / "build" / "locks"
 NODE_LOCK = ROOT / "requirements" / "site.txt"
 WHEELS = (
-    "aetcd", "annotated-doc", "annotated-types", "anyio", "cel-python", "fastapi", "idna", "lark", "msgpack",
-    "opentelemetry-api", "protobuf", "pydantic", "pydantic-core", "starlette", "typing-extensions", "typing-inspection",
-    "tzdata",
+    "aetcd", "annotated-doc", "annotated-types", "anyio", "cel-python", "charset-normalizer", "fastapi", "idna", "lark",
+    "msgpack", "opentelemetry-api", "protobuf", "pydantic", "pydantic-core", "starlette", "typing-extensions",
+    "typing-inspection", "tzdata",
 )
 
 

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 5a99c284fac3f063b48fa3f3c68bee077ff7b32ab72ede4134b9a714d16f75eb
+// schema sha256 729ece6a3d933f026fff91b42e162e40adff813385f51d8763dcd60e744d4fa4
 
 export type Records = unknown;
 export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList;
@@ -5778,6 +5778,12 @@ export interface Subject {
    */
   namespace: string;
   user: string;
+}
+/**
+ * POST /api/text
+ */
+export interface TextFileRequest {
+  data: string;
 }
 /**
  * POST /api/raft/timing: heartbeat and election timeout of one etcd member, or of all.

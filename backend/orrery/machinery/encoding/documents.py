@@ -43,6 +43,7 @@ _IN_BRACES = re.compile(rf"(?<=[{{,])[ {_SPACES}]*{_KEY}:[ {_SPACES}]+")
 _AT_END = re.compile(rf"[{_SPACES}][ {_SPACES}]*$", re.MULTILINE)
 _ODD_KEY = re.compile(f"[{_SPACES}\u2018-\u201f\uff02\uff07]")
 _JSON = re.compile(r'\s*\{\s*"')
+_FIRST_KEYS = ("apiVersion", "kind", "metadata")  # with which an object begins
 _NOT_BLANK = re.compile(r"\S")
 _CONTROL = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
 
@@ -221,8 +222,13 @@ def _explained(text: str, error: ParseError) -> DocumentError:
         message = localized(
             "line {line}: a bracket is not closed", "{line}행: 닫지 않은 괄호가 있습니다.", line=begin_line,
         )
-    elif "already set in map" in problem:
-        key = problem.split('"')[1]
+    elif (key := _repeated_key(problem)) in _FIRST_KEYS and error.column == 1:
+        message = localized(
+            "line {line}: the key {key} appears twice; if another object begins here, add the missing --- line above",
+            "{line}행: {key} 키가 두 번 나옵니다. 여기서 다른 오브젝트가 시작된다면 그 위에 빠진 --- 줄을 넣으세요.",
+            line=line, key=key,
+        )
+    elif key:
         message = localized(
             "line {line}: the key {key} appears twice; remove one of them",
             "{line}행: {key} 키가 두 번 나옵니다. 하나를 지우세요.",
@@ -235,6 +241,10 @@ def _explained(text: str, error: ParseError) -> DocumentError:
             "this is not YAML: {problem}", "올바른 YAML이 아닙니다. {problem}", problem=problem.removeprefix("yaml: "),
         )
     return DocumentError(message, error)
+
+
+def _repeated_key(problem: str) -> str:
+    return problem.split('"')[1] if "already set in map" in problem else ""
 
 
 def _line(text: str, number: int) -> str:

@@ -1,22 +1,23 @@
-"""Reads text files: in UTF-8, in UTF-16 or UTF-32 if their first bytes say so, or else in CP949, which the programs of
-a Korean Windows call "ANSI". The page has the same rule in ``model/textFile.ts``."""
+"""Turns files into text: those that people give to Orrery, and those that programs in the simulation read."""
 
 from __future__ import annotations
 
-import codecs
 import errno
+import json
+import math
 import os
-import re
-from contextlib import suppress
 from pathlib import Path
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from charset_normalizer import CharsetMatch
 
 MAX_BYTES = 64 << 20
 
-_BYTE_ORDER_MARKS = (
-    (codecs.BOM_UTF8, "utf-8-sig"), (codecs.BOM_UTF32_LE, "utf-32"), (codecs.BOM_UTF32_BE, "utf-32"),
-    (codecs.BOM_UTF16_LE, "utf-16"), (codecs.BOM_UTF16_BE, "utf-16"),
-)
-_TWO_BYTES = re.compile(rb"[\x80-\xff].", re.DOTALL)
+# Of readings that are equally plausible, the first is taken. EUC-KR is the part of CP949 with the common syllables.
+ENCODINGS = ["utf_8", "utf_16", "utf_32", "euc_kr", "cp1252", "cp949", "utf_16_le", "utf_16_be"]
+MOST_CHAOS = 0.5  # the library's measure of garbled text; at its default of 0.2, it refuses some Korean lessons
+SAMPLE_BYTES = 8192  # five samples of this size are judged
 
 
 class NotText(ValueError):
@@ -24,8 +25,8 @@ class NotText(ValueError):
 
 
 def unicode_text(data: bytes) -> str:
-    """As Kubernetes' programs read a file. Raises NotText, with the line and what to do."""
-    encoding = _encoding_of(data)
+    """Decodes a file strictly, as Kubernetes' programs do. Raises NotText, with the line and what to do."""
+    encoding = json.detect_encoding(data)
     try:
         return data.decode(encoding)
     except UnicodeDecodeError as error:
@@ -38,25 +39,25 @@ def unicode_text(data: bytes) -> str:
 
 
 def decoded(data: bytes) -> str:
-    """For every file that people give to Orrery. Raises NotText, with the line and what to do."""
-    try:
-        return unicode_text(data)
-    except NotText:
-        if _encoding_of(data) == "utf-8" and _looks_korean(data):
-            with suppress(UnicodeDecodeError):
-                return data.decode("cp949")
-        raise
+    """Decodes a file that a person gives to Orrery. Raises NotText, with what to do."""
+    from charset_normalizer import from_bytes  # a static site starts without it
+
+    # The library's own choice goes by language, and the English keys of a manifest would outvote its Korean values.
+    readings = from_bytes(
+        data, cp_isolation=ENCODINGS, chunk_size=SAMPLE_BYTES, threshold=math.inf, language_threshold=1,
+        preemptive_behaviour=False,
+    )
+    best = min(readings, key=_rank, default=None)
+    if best is None or _rank(best)[0] > MOST_CHAOS or "\0" in str(best):
+        raise NotText("it is not a text file, or its encoding is unknown; save it as text in UTF-8")
+    return str(best)
 
 
-def _encoding_of(data: bytes) -> str:
-    """By the byte-order mark, or by the zero byte that UTF-16 adds to an ASCII character."""
-    marked = next((name for mark, name in _BYTE_ORDER_MARKS if data.startswith(mark)), "")
-    return marked or {data[1:2]: "utf-16-le", data[:1]: "utf-16-be"}.get(b"\0", "utf-8")
-
-
-def _looks_korean(data: bytes) -> bool:
-    """A Western text can be valid CP949 too, but its characters are then rare syllables, with a byte below A1."""
-    return sum(1 if min(pair[0]) >= 0xA1 else -1 for pair in _TWO_BYTES.finditer(data)) > 0
+def _rank(reading: CharsetMatch) -> tuple[float, int]:
+    """Orders the readings of a file. Valid UTF-8 and a byte-order mark are trusted, however odd the text looks."""
+    encodings = reading.could_be_from_charset
+    is_trusted = reading.bom or ("utf_8" in encodings and b"\0" not in reading.raw)
+    return 0 if is_trusted else reading.chaos, min(map(ENCODINGS.index, encodings))
 
 
 def mentioned_path(folder: Path, name: str) -> Path:

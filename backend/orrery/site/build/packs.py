@@ -33,7 +33,11 @@ ONLY_ON_A_MACHINE = (
     "server/web/streams", "server/web/manual", PACKAGED,
 )
 NOT_NEEDED = (".pyi", ".typed", ".md")
-NEVER_USED = ("bin/", "pydantic/v1/")  # FastAPI would import it, only to see that no model is of that version
+NEVER_USED = (
+    "bin/", "charset_normalizer/cli/",
+    "pydantic/v1/",  # FastAPI would import it, only to see that no model is of that version
+    "charset_normalizer/cd.cpython", "charset_normalizer/md.cpython",  # optional, and every start would download them
+)
 AS_SOURCE = (
     "anyio/__init__.py", "anyio/abc/__init__.py",  # they read their source
     "celpy/",  # only its grammar is read

@@ -40,6 +40,7 @@ export const saved = {
   'saved.missing':
     'This data was not saved in the file. Click “Recording” at the top to see what was left out and how to get it.',
   'saved.needsServer': 'This needs a live cluster, but this file is only a recording. Try it in Orrery itself.',
+  'saved.onlyUtf8': 'This saved page can only read files in UTF-8. Save your file as UTF-8, or open it in Orrery.',
   'saved.end': 'Skip to the end',
   'saved.pace': 'As recorded',
 } as const;

@@ -4,7 +4,7 @@ export const shell = {
   'app.lost': 'Connection lost. Reconnecting …',
   'app.partMissing': 'Part of this page could not be loaded. Check your connection, then reload.',
   'app.failed': 'The server is not responding.',
-  'app.notText': '{name} is not UTF-8. It may use a Windows encoding: save it as UTF-8.',
+  'app.notText': '{name} could not be read as text. Choose a text file, saved as UTF-8.',
   'app.loading': 'Loading the stage …',
 
   'view.overview': 'Overview',

@@ -36,6 +36,7 @@ export const saved = {
   'saved.noExercise': '이 실습에는 라이브 클러스터가 필요합니다. Orrery에서 여세요.',
   'saved.missing': '이 파일에 없는 내용입니다. 빠진 내용과 보는 방법은 위의 ‘기록’에서 확인하세요.',
   'saved.needsServer': '이 파일은 기록이므로 할 수 없습니다. 라이브 클러스터가 있는 Orrery에서 하세요.',
+  'saved.onlyUtf8': '저장된 페이지는 UTF-8 파일만 읽을 수 있습니다. 파일을 UTF-8로 저장하거나 Orrery에서 여세요.',
   'saved.end': '끝으로',
   'saved.pace': '기록된 속도',
 } as const;

@@ -4,7 +4,7 @@ export const shell = {
   'app.lost': '연결이 끊어졌습니다. 다시 연결하는 중…',
   'app.partMissing': '페이지의 일부를 불러오지 못했습니다. 연결을 확인한 뒤 새로 고치세요.',
   'app.failed': '서버가 응답하지 않습니다.',
-  'app.notText': '{name} 파일이 UTF-8이 아닙니다. UTF-8로 다시 저장해 주세요.',
+  'app.notText': '{name} 파일을 텍스트로 읽을 수 없습니다. UTF-8로 저장한 텍스트 파일을 고르세요.',
   'app.loading': '무대를 준비하는 중…',
 
   'view.overview': '개요',

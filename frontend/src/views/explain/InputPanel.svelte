@@ -9,7 +9,8 @@
   import { t } from '../../text/index.svelte';
   import { EXAMPLES, tryPod } from './examples';
   import { explaining, type Problem } from './explaining.svelte';
-  import { lineOf, objectsIn, type Named } from './manifest';
+  import { lineOf, objectsIn, withDocument, type Named } from './manifest';
+  import { namedLine } from './problems';
   import Sheet from './Sheet.svelte';
   import Weights from './Weights.svelte';
 
@@ -50,15 +51,14 @@
     if (!event.dataTransfer?.files.length) return;
     event.preventDefault();
     event.stopPropagation();
-    void read(event.dataTransfer.files);
+    void read([...event.dataTransfer.files]);
   }
 
   function another(): void {
     const taken = new Set(objectsIn(explaining.objects).map((one) => one.name));
     let number = 1;
     while (taken.has(`try-${number}`)) number += 1;
-    const text = explaining.objects.trimEnd();
-    explaining.write(`${text === '' ? '' : `${text}\n---\n`}${tryPod(number)}\n`);
+    explaining.write(withDocument(explaining.objects, tryPod(number)));
   }
 
   /** Scrolls to an object's text. */
@@ -87,7 +87,7 @@
     </select>
     <button class="button" onclick={live} data-testid="explain-live"><Icon name="stage" size={1} />{t('explain.live')}</button>
     <button class="button" onclick={() => picker?.click()}><Icon name="yaml" size={1} />{t('explain.files')}</button>
-    <input type="file" multiple accept=".yaml,.yml,.json,.txt" hidden data-testid="explain-files" bind:this={picker} onchange={() => picker?.files && void read(picker.files)} />
+    <input type="file" multiple accept=".yaml,.yml,.json,.txt" hidden data-testid="explain-files" bind:this={picker} onchange={() => picker?.files && void read([...picker.files])} />
   </div>
   <div class="tabs flex gap-2 wrapping between line-bottom">
     <Tabs label={t('explain.sheets')} tabs={TABS} selected={tab} nameOf={(each) => t(`explain.tab.${each}`)} onselect={(each) => (tab = each)} testid="explain-tab" controls="explain-place">
@@ -104,7 +104,7 @@
   {#if explaining.problems.length > 0}
     <div class="wrong scroll rigid line-top on-card" role="alert" data-testid="explain-problems"><ul>
       {#each explaining.problems as one, i (i)}
-        <li class={one.severity}><button class="w-full break-anywhere text-start pad-6-16" onclick={() => goTo(one)}>{#if one.line !== undefined}<span class="mono muted">{t('objects.line', { line: one.line })}</span>{' '}{/if}{one.text}</button></li>
+        <li class={one.severity}><button class="w-full break-anywhere text-start pad-6-16" onclick={() => goTo(one)}>{#if one.line !== undefined && namedLine(one.text) === undefined}<span class="mono muted">{t('objects.line', { line: one.line })}</span>{' '}{/if}{one.text}</button></li>
       {/each}
     </ul></div>
   {/if}

@@ -5,7 +5,7 @@ import type { ExplainedPod, FixView } from '../../wire';
 import { differs, movedPods, pairsOf } from './compare';
 import { applied, fixText } from './fixing';
 import { shortened } from './names';
-import { lineOfProblem } from './problems';
+import { lineOfProblem, namedLine } from './problems';
 import { turnedOff, withWeight } from './weights';
 
 function anAnswer(more: Partial<ExplainedPod> = {}): ExplainedPod {
@@ -43,6 +43,11 @@ describe('plugin weights in a configuration', () => {
     expect(withWeight('', 'default-scheduler', 'ImageLocality', 5)).toBe(`${START}profiles:\n- schedulerName: default-scheduler\n  plugins:\n    score:\n      enabled:\n      - name: ImageLocality\n        weight: 5\n`);
   });
 
+  it('keep a JSON configuration JSON', () => {
+    const changed = withWeight('{"kind": "KubeSchedulerConfiguration"}', 'mine', 'ImageLocality', 5);
+    expect(JSON.parse(changed)).toMatchObject({ profiles: [{ plugins: { score: { enabled: [{ name: 'ImageLocality', weight: 5 }] } } }] });
+  });
+
   it('are changed only in the profile of that scheduler, and everything else stays as typed', () => {
     const text = `${START}# ours\nprofiles:\n- schedulerName: other\n- schedulerName: mine\n  plugins:\n    score:\n      enabled:\n      - name: ImageLocality\n        weight: 2\n    filter:\n      disabled: []\nparallelism: 4\n`;
     const changed = withWeight(text, 'mine', 'ImageLocality', 7);
@@ -77,6 +82,36 @@ describe('a fix', () => {
     expect(fixed).toBe(text.replace('wrong', 'right'));
   });
 
+  describe.each([['on one line', ''], ['as kubectl prints it', '    '], ['with tabs', '\t']])('in JSON %s', (_, indent) => {
+    const node = { kind: 'Node', metadata: { name: 'a' }, spec: { unschedulable: true, podCIDR: '10.0.0.0/24' } };
+    const pod = { kind: 'Pod', metadata: { name: 'web' }, spec: { containers: [{ name: 'on', image: 'nginx' }] } };
+    const other = { kind: 'Pod', metadata: { name: 'other' } };
+    const fixedNode = { ...node, spec: { podCIDR: '10.0.0.0/24' } };
+    const fixedPod = { ...pod, spec: { containers: [{ name: 'on', image: 'httpd' }], tolerations: [{ key: 'k', value: 'true' }] } };
+    const added = { kind: 'PersistentVolume', metadata: { name: 'disk' } };
+    const fix = { ...FIX, edits: [
+      { kind: 'Node', namespace: '', name: 'a', old: node, new: fixedNode },
+      { kind: 'Pod', namespace: 'default', name: 'web', old: pod, new: fixedPod },
+      { kind: 'Pod', namespace: 'default', name: 'other', old: other, new: null },
+      { kind: 'PersistentVolume', namespace: '', name: 'disk', old: null, new: added },
+    ] };
+    const inARow = (...objects: object[]) => objects.map((each) => `${JSON.stringify(each, null, indent)}\n`).join('');
+
+    it('changes, removes and adds the objects of a List', () => {
+      const list = (...items: object[]) => inARow({ kind: 'List', items });
+      expect(applied(list(node, other, pod), fix)).toBe(list(fixedNode, fixedPod, added));
+    });
+
+    it('does the same for objects in a row', () => {
+      expect(applied(inARow(node, other, pod), fix)).toBe(inARow(fixedNode, fixedPod, added));
+    });
+  });
+
+  it('writes no block YAML inside braces', () => {
+    const fix = { ...FIX, edits: [{ kind: 'Pod', namespace: '', name: 'web', old: { metadata: { labels: { a: 'b' } } }, new: { metadata: { labels: { a: 'b', c: 'd' } } } }] };
+    expect(applied('kind: Pod\nmetadata: {name: web, labels: {a: b}}\n', fix)).toBe('kind: Pod\nmetadata: {name: web, labels: {"a":"b","c":"d"}}\n');
+  });
+
   it('is described in one sentence', () => {
     settings.language = 'en';
     expect(fixText({ ...FIX, changes: [FIX.changes[0]!, { ...FIX.changes[0]!, text: 'label b with x=y' }] })).toBe('Uncordon b and label b with x=y.');
@@ -100,6 +135,10 @@ describe('the line of a problem', () => {
     const config = 'kind: KubeSchedulerConfiguration\nprofiles:\n- plugins:\n    score:\n      enabled:\n      - name: Nope\n';
     expect(lineOfProblem(config, 'profiles[0].plugins.score.enabled[0].name: there is no plugin Nope')).toBe(6);
     expect(lineOfProblem(`${TEXT}spec:\n  priority: x\n`, 'Pod web: spec.priority: must be an integer')).toBe(9);
+  });
+
+  it('is recognized in both languages when the message names it', () => {
+    expect(['line 19: the key', '19행: 키', 'Pod web: no line'].map(namedLine)).toEqual([19, 19, undefined]);
   });
 
   it('is the line, or that of the object or document, in the message', () => {

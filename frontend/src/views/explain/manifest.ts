@@ -1,6 +1,6 @@
 /** Finds the objects in a pasted text, with several documents and Lists, and changes fields in them. */
-import { documentsOf, locate, type Entry, type Step } from '../objects/yamlpath';
-import { emit, find, put, type Value } from './yamledit';
+import { documentsOf, entriesOf, locate, type Entry, type Step } from '../objects/yamlpath';
+import { emit, emitJson, find, put, valueOf, type Value } from './yamledit';
 
 export interface Named {
   kind: string;
@@ -63,6 +63,7 @@ export function withoutObject(text: string, wanted: Named): string {
   const root = object.entries[0]!;
   const before = text.slice(0, root.value.from);
   const after = text.slice(root.value.to);
+  if (isJson(text)) return `${before}${after.trimStart()}`;
   const cut = before.lastIndexOf('\n---');
   const next = /^\s*---[^\n]*\n/.exec(after);
   const start = cut >= 0 ? before.slice(0, cut + 1) : '';
@@ -73,9 +74,17 @@ function rootOf(text: string, object: Placed): readonly Entry[] {
   return documentsOf(text).find((entries) => entries.some((entry) => entry.at.from === object.entries[0]!.at.from && entry.path.length === 2)) ?? object.entries;
 }
 
-export function withObject(text: string, document: Value): string {
-  const made = emit(document, 0);
-  return text.trim() === '' ? `${made}\n` : `${text.trimEnd()}\n---\n${made}\n`;
+/** Whether a text is one JSON object, or several in a row. */
+const isJson = (text: string) => /^\s*\{\s*"/.test(text) && !/^---/m.test(text);
+
+export const withObject = (text: string, document: Value): string => withDocument(text, emit(document, 0));
+
+/** The text with another object, which is given as YAML. A JSON text gets it as JSON, in its last List if it ends with one. */
+export function withDocument(text: string, yaml: string): string {
+  if (!isJson(text)) return text.trim() === '' ? `${yaml}\n` : `${text.trimEnd()}\n---\n${yaml}\n`;
+  const [object, last] = [valueOf(entriesOf(yaml)), documentsOf(text).at(-1) ?? []];
+  if (find(last, ['items'])?.kind === 'list') return put(text, last, ['items', Infinity], object);
+  return `${text.trimEnd()}\n${emitJson(object, text, 0)}\n`;
 }
 
 /** The line, counted from 1, of an object or of a field in it (the nearest one above it, if it is not there). */

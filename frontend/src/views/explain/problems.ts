@@ -2,9 +2,15 @@
 import { documentsOf, entriesOf, locate, stepsOf } from '../objects/yamlpath';
 import { lineOf, objectsIn } from './manifest';
 
+/** Returns the line that a message names itself, in English or Korean. */
+export function namedLine(sentence: string): number | undefined {
+  const [, english, korean] = /\bline (\d+)|\b(\d+)행/.exec(sentence) ?? [];
+  return Number(english ?? korean) || undefined;
+}
+
 export function lineOfProblem(text: string, sentence: string): number | undefined {
-  const line = /\bline (\d+)/.exec(sentence)?.[1];
-  if (line) return Number(line);
+  const line = namedLine(sentence);
+  if (line) return line;
   const object = objectsIn(text).find((one) => one.name !== '' && new RegExp(`\\b${one.kind} "?(?:${escaped(one.namespace || 'default')}/)?${escaped(one.name)}(?![\\w.-])`).test(sentence));
   if (object) return lineOf(text, object, stepsOf(/\b(?:metadata|spec|status)\.[\w.[\]/-]*[\w\]]/.exec(sentence)?.[0] ?? ''));
   const path = /^([a-zA-Z]+(?:\[\d+\]|\.[a-zA-Z]+)*):/.exec(sentence)?.[1];

@@ -1,5 +1,5 @@
-/** Changes a field of a YAML text and keeps everything else: comments, order and quotes. */
-import type { Entry, Step } from '../objects/yamlpath';
+/** Changes a field of a YAML or JSON text and keeps everything else: comments, order and quotes. */
+import { isFlow, type Entry, type Step } from '../objects/yamlpath';
 
 export type Value = null | boolean | number | string | Value[] | { [key: string]: Value };
 
@@ -65,8 +65,6 @@ function scalar(value: null | boolean | number | string): string {
   return plain ? value : JSON.stringify(value);
 }
 
-const isFlow = (text: string, entry: Entry) => ['{', '['].includes(text[entry.value.from] ?? '');
-
 function nested(path: readonly Step[], value: Value): Value {
   return path.reduceRight<Value>((inner, step) => (typeof step === 'number' ? [inner] : { [step]: inner }), value);
 }
@@ -92,7 +90,19 @@ function columnOf(text: string, entries: readonly Entry[], above: Entry): number
   return above.kind === 'list' ? text.slice(start, first.at.from).lastIndexOf('-') : first.at.from - start;
 }
 
+/** A value as JSON, indented like the text around the position `at`. */
+export function emitJson(value: Value, text: string, at: number): string {
+  const step = /[{[]\r?\n([ \t]+)"/.exec(text)?.[1];
+  const indent = /^[ \t]*/.exec(text.slice(lineStart(text, at), at))![0];
+  return JSON.stringify(value, null, step).replaceAll('\n', `\n${indent}`);
+}
+
 function replaced(text: string, entry: Entry, value: Value): string {
+  // Block YAML is not allowed inside braces, but JSON is.
+  if (entry.inFlow || (entry.path.length === 0 && isFlow(text, entry))) {
+    const { from, to } = entry.value;
+    return `${text.slice(0, from)}${emitJson(value, text, from)}${text.slice(to)}`;
+  }
   const step = entry.path.at(-1);
   const column = entry.at.from - lineStart(text, entry.at.from);
   const made = typeof step === 'string' ? emit({ [step]: value }, column) : emit(value, column);

@@ -16,6 +16,8 @@ export interface Entry {
   keys?: string[];
   /** The mapping already has a field of this name. */
   again?: boolean;
+  /** It is inside braces or brackets, as everything in JSON is. */
+  inFlow?: boolean;
 }
 
 export function parseYaml(text: string): Tree {
@@ -37,8 +39,15 @@ function fieldsOf(document: SyntaxNode, text: string): Entry[] {
   const found: Entry[] = [];
   const root = content(document);
   if (root) visit(root, [], root, text, found);
+  let flowEnd = 0;
+  for (const entry of found) {
+    if (entry.at.from < flowEnd) entry.inFlow = true;
+    else if (isFlow(text, entry)) flowEnd = entry.value.to;
+  }
   return found;
 }
+
+export const isFlow = (text: string, entry: Entry): boolean => ['{', '['].includes(text[entry.value.from] ?? '');
 
 /** The first position at which the text is not valid YAML. */
 export function brokenAt(tree: Tree): { from: number; to: number } | null {

@@ -1,11 +1,14 @@
-"""Simulations on request, which belong to no run."""
+"""Work on request that belongs to no run."""
 
 import asyncio
 
 from fastapi import APIRouter, Request, Response
 
 from orrery.kernel import localized
-from orrery.runner.refusals import HttpReply, Refusal
+from orrery.machinery.encoding.text import decoded
+from orrery.records.text_files import TextFileRequest
+from orrery.runner.contents import returns
+from orrery.runner.refusals import TEXT, HttpReply, Refusal
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.web.access.people import person_of
 from orrery.server.web.api.forwarding import response_of
@@ -22,6 +25,15 @@ def add(api: APIRouter, manager: RunManager) -> None:
     async def explain(request: Request) -> Response:
         """Scheduling decisions about given objects (`orrery.runner.api.explain`)."""
         return response_of(await compute(request))
+
+    @api.post("/text")
+    @returns(media_type=TEXT)
+    async def text_of_file(asked: TextFileRequest) -> Response:
+        """Returns the text of a file in UTF-8, whichever of the supported encodings it has. Nothing is kept.
+
+        422: The file is not text.
+        """
+        return Response(await asyncio.to_thread(decoded, asked.data), media_type=TEXT)
 
     @api.get("/raft/losses")
     async def member_losses(request: Request) -> Response:
