@@ -257,7 +257,7 @@ export function apiOf(branch?: string) {
     showView: (view: PresenterView) => call<unknown>('POST', '/api/access/view', view),
     enterCode: (code: string) => call<AccessView>('POST', '/api/access/code', { code }),
     leaveRole: () => call<AccessView>('POST', '/api/access/leave'),
-    link: () => call<RunLink>('GET', '/api/run'),
+    link: (withSecrets = false) => call<RunLink>('GET', withSecrets ? '/api/run?secrets=include' : '/api/run'),
   };
 }
 
