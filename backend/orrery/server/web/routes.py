@@ -103,7 +103,6 @@ ROUTES: Mapping[str, RouteRule] = {
     **_all(Need.LOOK, FIXED, "GET", "/api/keywords /api/atlas /api/faults /api/scenes"),
     **_all(Need.LOOK, SERVER, "GET", "/api/schema /api/raft/losses"),
     "POST /api/explain": RouteRule(Need.LOOK, SERVER, 8 * MIB),
-    "POST /api/text": RouteRule(Need.LOOK, SERVER, 64 * MIB, is_logged=False),  # a person's file may have secrets
     "POST /api/check": RouteRule(Need.PRESENT, CLASS, 64 * MIB, is_logged=False),  # its files may have secrets
     # A run's past and present
     **_all(Need.LOOK, READ, "GET", """
