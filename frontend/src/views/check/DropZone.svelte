@@ -3,16 +3,10 @@
   import Icon from '../../parts/Icon.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { checking } from './checking.svelte';
-  import { chosenIn } from './files';
+  import FilePickers from './FilePickers.svelte';
 
   const EXPORT =
     'kubectl get nodes,ns,pods,deploy,rs,sts,ds,svc,ing,netpol,cm,pdb,hpa,pv,pvc,sc,quota,limits,priorityclasses,mutatingwebhookconfigurations,validatingwebhookconfigurations -A -o json > cluster.json';
-  let [files, folder] = $state<HTMLInputElement[]>([]);
-
-  function choose({ currentTarget: field }: { currentTarget: HTMLInputElement }): void {
-    if (field.files?.length) void checking.take(chosenIn(field.files));
-    field.value = '';
-  }
 </script>
 
 <div class="start column gap-16">
@@ -22,8 +16,7 @@
     <Icon name="yaml" size={2.5} tone="brass" />
     <b class="text-20">{t('check.drop')}</b>
     <div class="toolbar middle">
-      <button class="button primary" onclick={() => files?.click()}>{t('check.chooseFiles')}</button>
-      <button class="button" onclick={() => folder?.click()}>{t('check.chooseFolder')}</button>
+      <FilePickers />
       <button
         class="button"
         onclick={() => checking.begin({ name: 'shop', files: [], is_example: true })}
@@ -33,8 +26,6 @@
       </button>
     </div>
     <p class="muted">{t(backend.runsHere('main') ? 'check.staysHere' : 'check.goesToServer')}</p>
-    <input hidden type="file" multiple bind:this={files} onchange={choose} data-testid="check-files" />
-    <input hidden type="file" webkitdirectory bind:this={folder} onchange={choose} data-testid="check-folder" />
   </div>
   {#if checking.error}<p class="notice red" role="alert" data-testid="check-error">{localize(checking.error)}</p>{/if}
   <p class="muted">{t('check.export')}</p>
