@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Coroutine
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
@@ -24,7 +25,7 @@ class FakeRuns:
     def __init__(self, *branches: str) -> None:
         self.asked: list[tuple[str, str, str, str]] = []
         self.waits_for_vote = lambda branch_id: False
-        self.store, self.run_bytes = SimpleNamespace(), 2**30
+        self.store, self.run_bytes = SimpleNamespace(root=Path(__file__).with_name("no-data")), 2**30
         self.branches = {name: self._branch(name) for name in ("main", *branches)}
 
     def find(self, name: str) -> Any:

@@ -140,6 +140,7 @@ def test_menus_undo_a_students_own_changes_but_not_the_preparation(tmp_path):
 
     prepared = "kubectl expose deploy web --port=80 --name=$s; done; kubectl delete svc gone; kubectl set selector"
     text = EXERCISE.replace("echo SECRET-CAUSE", f"for s in web gone; do {prepared} svc web app=wrong")
+    text += "allow: [pictures]\n"
     (tmp_path / "own.yaml").write_text(text)
     with contextlib.closing(classroom.start(tmp_path, SMALL_CLUSTER, f"--lesson={tmp_path}/own.yaml")) as server:
         student, web = Student(server), "object/services/default/web"
@@ -164,10 +165,11 @@ def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) ->
     assert student.get("picture", name="any").status_code == 403
     web = {"resource": "deployments", "namespace": "default", "name": "web"}
     assert student.get("object/logs", **web).status_code == 403
+    student.post("exercise/help", aid="pictures").raise_for_status()
     versions = student.get("object/history", **web).json()["versions"]
     assert [each["changed"] for each in versions if each["t_ns"] <= begun_ns] == [[]]
     assert student.get("object", **web, at_ns=0).json()["object"]["spec"]["replicas"] == 0
-    assert "SECRET-CAUSE" not in json.dumps(snapshot) and not student.get("events", to_ns=begun_ns).json()["rows"]
+    assert "SECRET-CAUSE" not in json.dumps(student.snapshot) and not student.get("events", to_ns=begun_ns).json()["rows"]
     kubeconfig = student.get("kubeconfig").text
     student.scale(1)
     assert replicas(kubeconfig) == 1
@@ -185,17 +187,18 @@ def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) ->
     assert other.snapshot["run"]["branch"] == first
 
     student.ask("undo", t_ns=student.record["last_action"]["t_ns"]).raise_for_status()
-    assert student.branch != first and replicas(kubeconfig) == 0 and student.record["hints_used"] == 2
+    assert student.branch != first and replicas(kubeconfig) == 0 and student.record["hints_used"] == 3
     student.scale(1)
     student.ask("restart").raise_for_status()
     assert student.snapshot["run"]["seed"] == snapshot["run"]["seed"] and replicas(kubeconfig) == 0
     assert student.record["hints"] == [{"en": "Count the Pods.", "ko": "Count the Pods."}]
-    assert student.card["hints_used"] == 2 and Student(server).card["state"] == "new"
+    assert student.card["hints_used"] == 3 and Student(server).card["state"] == "new"
 
 
 def test_a_click_counts_like_a_typed_command_and_cannot_add_a_worker(server: LiveServer) -> None:
     student, other = Student(server), Student(server)
     student.ask("open").raise_for_status()
+    student.post("exercise/help", aid="pictures").raise_for_status()
     other.branch, web = student.branch, "object/deployments/default/web"
     assert student.post("action", action="add-worker", of="cluster").status_code == 403
     assert other.post("action", action="scale-up", of=web).status_code == 403
@@ -309,7 +312,7 @@ def test_no_route_or_record_carries_a_reason_while_why_is_locked(server: LiveSer
                 break
         assert with_reasons(student.snapshot) == set()
         for kind in ("Waiting", "Reconciled"):
-            assert details(kind) and not any("reason" in each["fields"] for each in details(kind))
+            assert details(kind) and not any(each["fields"]["reason"] for each in details(kind))
         assert student.get("object", **web).json()["rollout"]["state"] != "stuck"
         assert student.get("picture", name="story").status_code == 403
         student.post("exercise/help", aid="why").raise_for_status()
@@ -324,10 +327,11 @@ def test_an_exam_has_no_help_and_an_end(server: LiveServer) -> None:
     exam = student.get("exercises").json()["exams"][0]
     assert exam["left_s"] is None and exam["id"] not in student.get("lessons").text
     assert student.ask("open", exam=exam["id"]).status_code == 422
+    Student(server, presents=True).post("class/exam", exam=exam["id"], is_open=True).raise_for_status()
     student.ask("begin-exam", exam=exam["id"]).raise_for_status()
     student.ask("open", exam=exam["id"]).raise_for_status()
     assert 200 < student.get("exercises").json()["exams"][0]["left_s"] < 300 and not student.record["has_hint"]
-    assert student.post("exercise/help", aid="why").status_code == 422
+    assert student.post("exercise/help", aid="why").status_code == 403
     student.scale(1)
     until(lambda: student.record["goals"][0]["state"] == "met")
     student.ask("end-exam", exam=exam["id"]).raise_for_status()

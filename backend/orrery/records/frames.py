@@ -149,6 +149,12 @@ class BranchList(Model):
     branches: tuple[BranchView, ...]
 
 
+class ClosedLocks(Model):
+    """Comes before a snapshot that lacks locked records, or that has records which were locked until now."""
+    type: Literal["locks"] = "locks"
+    is_exam: bool               # the rules of an exam apply to this person
+
+
 class Hello(Model):
     """Page to server, first frame: the last frame that it has, to continue after a lost connection."""
     type: Literal["hello"] = "hello"
@@ -167,5 +173,6 @@ class PageVisibility(Model):
 
 
 ServerFrame = Annotated[
-    RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList, Field(discriminator="type")
+    RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList | ClosedLocks,
+    Field(discriminator="type"),
 ]

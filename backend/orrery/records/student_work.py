@@ -37,7 +37,6 @@ class ExamView(Model):
     runs_on: bool               # it has just ended, so goals may still be met
     branches: tuple[str, ...]   # in which its tasks play
     pass_mark: int = 0          # per cent; 0: it has none
-    hides_checks: bool = False  # goals do not show what is expected and found
     is_closed: bool = False     # the lecturer has ended this person's sitting
     task_count: int = 0         # `exercises` is empty while the exam is closed to the person who asks
 

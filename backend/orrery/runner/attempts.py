@@ -61,6 +61,7 @@ def give_help(run: LiveRun, call: OpenCall) -> None:
         run.exercise.help([hint])
     elif aid is not None and aid not in attempt.allowed:
         run.exercise.help(aids=[aid])
+        run.batches.send_rest()  # the aid works as soon as the call has ended
     run.poke()
     call.end(None if aid is None and hint is None else progress_of(attempt).model_dump_json())
 

@@ -11,7 +11,6 @@ from orrery.run.frames import to_json
 from orrery.run.record_store import Changes, view
 from orrery.run.simulation import Simulation
 from orrery.runner.recording_files import Recorder
-from orrery.runner.withheld import WithheldRecords
 
 DIGEST_EVERY_S = 1.0
 
@@ -29,9 +28,7 @@ class BatchSender:
 
     def __init__(
         self, run: Simulation, info: Callable[[], RunInfo], pace: Callable[[], Pace], clock: Callable[[], float],
-        shows_reasons: Callable[[], bool],
     ) -> None:
-        self._withheld = WithheldRecords(run.store, shows_reasons)
         self._kernel, self._store, self._info, self._pace, self._clock = run.kernel, run.store, info, pace, clock
         self.listeners: list[Callable[[SentBatch], object]] = []
         self.recorder: Recorder | None = None
@@ -51,7 +48,7 @@ class BatchSender:
         """Sends what has changed since the last segment, if anything has."""
         changes = self._store.drain(polls=polls)
         has_content = changes.changes or changes.messages or changes.outcomes or changes.marks
-        if has_content or self._withheld.has_changed or self._branches_changed or self._sent_pace != self._pace():
+        if has_content or self._branches_changed or self._sent_pace != self._pace():
             self._send(changes)
 
     def snapshot(self) -> RecordSnapshot:
@@ -86,7 +83,7 @@ class BatchSender:
 
     def _state(self, pace: Pace) -> RecordSnapshot:
         return RecordSnapshot(
-            seq=self.seq, run=self._info(), now_ns=self._kernel.now_ns, records=self._withheld.records(),
+            seq=self.seq, run=self._info(), now_ns=self._kernel.now_ns, records=tuple(self._store.records.values()),
             messages=tuple(view(event) for event in self._store.in_flight.values()), marks=(), pace=pace,
         )
 
@@ -95,7 +92,7 @@ class BatchSender:
         self.seq += 1
         batch = Batch(
             seq=self.seq, stretch=segment or PlaybackSegment(from_ns=now_ns, to_ns=now_ns, wall_ms=0.0),
-            changes=self._withheld.changes(changes.changes), messages=tuple(changes.messages),
+            changes=tuple(changes.changes), messages=tuple(changes.messages),
             outcomes=tuple(changes.outcomes),
             marks=tuple(changes.marks), pace=pace if pace != self._sent_pace else None, digest=self._new_digest(),
             branches=self._branches if self._branches_changed else None,

@@ -29,10 +29,10 @@ OWN = ("uid", "resourceVersion", "creationTimestamp", "generation", "managedFiel
 
 async def try_documents(
     live_run: LiveRun, documents: list[dict[str, Any]], inventory: Inventory, revision: int | None,
-    before: dict[str, Any] | None = None,
+    before: dict[str, Any] | None = None, from_ns: int = 0,
 ) -> list[TryResult]:
     """One result for each document, in order; none if the cluster does not answer in time, for example while its clock
-    is paused."""
+    is paused. Changes by others are reported only if they came after `from_ns`."""
     if live_run.pace.paused:
         return []
 
@@ -40,7 +40,7 @@ async def try_documents(
         found = []
         for document in documents:
             result = await _try(live_run, document, before)
-            seen = _changes_by_others(live_run, inventory, document, revision) if revision is not None else {}
+            seen = {} if revision is None else _changes_by_others(live_run, inventory, document, revision, from_ns)
             found.append(result.model_copy(update=seen))
         return found
 
@@ -57,7 +57,7 @@ def _kind_of(live_run: LiveRun, document: dict[str, Any]) -> Resource | None:
 
 
 def _changes_by_others(
-    live_run: LiveRun, inventory: Inventory, document: dict[str, Any], revision: int
+    live_run: LiveRun, inventory: Inventory, document: dict[str, Any], revision: int, from_ns: int
 ) -> dict[str, Any]:
     """What others have changed since the version that was edited, if it is still kept."""
     resource = _kind_of(live_run, document)
@@ -65,6 +65,8 @@ def _changes_by_others(
     past = inventory.history.past(resource, namespace, name) if resource is not None else None
     base = next((version for version in past.versions if version.revision == revision), None) if past else None
     if past is None or base is None or past.versions[-1].verb == "deleted" or base is past.versions[-1]:
+        return {}
+    if (first := past.at(from_ns)) is not None and base.revision < first.revision:
         return {}
     newest = past.versions[-1]
     mine = _edited(document)

@@ -119,7 +119,7 @@ class LiveRun(Simulation):
         self.pace.is_acting = lambda: self.trials.is_busy
         self.timers = WallTimers(self.clock.now_s)
         self.audience = Audience(self.clock.now_s)
-        self.batches = BatchSender(self, self.info, self.pace_view, self.clock.now_s, lambda: self.shows_reasons)
+        self.batches = BatchSender(self, self.info, self.pace_view, self.clock.now_s)
         self.player: ScenePlayer | None = None
         self.is_poked = False  # the next frame should come at once
         self._left: tuple[object, ...] = ()
@@ -133,11 +133,6 @@ class LiveRun(Simulation):
     def sequences(self) -> Sequences:
         projections = self.projections
         return Sequences(self.kernel, self.history, projections.flows, projections.watch_requests, projections.outlines)
-
-    @property
-    def shows_reasons(self) -> bool:
-        """False while an exercise has locked *Why?*: the components' reasons would give its answer away."""
-        return self.exercise.attempt is None or "why" in self.exercise.attempt.allowed
 
     def _begin_attempt(self) -> None:
         """Lets the run begin with the attempt: pages get nothing of the preparation."""

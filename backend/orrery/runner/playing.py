@@ -5,6 +5,7 @@ from time import monotonic
 from typing import Any
 
 from orrery.kernel import SECOND
+from orrery.runner.batches import SentBatch
 from orrery.runner.calls import OpenCall
 from orrery.runner.frame_times import FRAME_S, FrameWork
 from orrery.runner.live_run import LiveRun
@@ -37,7 +38,7 @@ class PlayingRun:
         self._side_call: OpenCall
         self._has_asked_for_side_work = False
         run.kernel.inbox.on_input = journal.add
-        run.batches.listeners.append(lambda batch: tell("batch", batch))
+        run.batches.listeners.append(self._tell_batch)
 
     def wait_s(self) -> float:
         run = self.run
@@ -82,6 +83,7 @@ class PlayingRun:
     def tell_attempt(self) -> None:
         """Tells the server the attempt's progress, and asks for a turn if side work is due."""
         exercise = self.run.exercise
+        self._tell_allowed()
         if exercise.attempt is not None:
             self._tell_change("attempt", progress_of(exercise.attempt).model_dump_json())
         if self._side_work is None and not self._has_asked_for_side_work and has_due_work(exercise):
@@ -124,6 +126,14 @@ class PlayingRun:
         self._announced_s = frames.frame_s
         run.store.guard.call_always("a frame", run.play, covered_s, otherwise=None)
         self._work = FrameWork(0.0, monotonic() - begin_s, (run.kernel.now_ns - begin_ns) / SECOND)
+
+    def _tell_batch(self, batch: SentBatch) -> None:
+        self._tell_allowed()  # the server must know of an aid before a page does
+        self._tell("batch", batch)
+
+    def _tell_allowed(self) -> None:
+        if (attempt := self.run.exercise.attempt) is not None:
+            self._tell_change("allowed", attempt.allowed)
 
     def _tell_change(self, name: str, data: object) -> None:
         if data != self._told.get(name):

@@ -13,6 +13,7 @@ from orrery.cluster.kubeconfig import ADMIN_PATH
 from orrery.kernel import localized
 from orrery.machinery.workloads.runtimes import unit_of
 from orrery.node.proxy.rule_tools import RULE_TOOLS
+from orrery.records.locks import OPEN, WHY
 from orrery.terminal import kubectl, static_pod_names
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState, Tool
@@ -149,31 +150,31 @@ async def _kubectl_words(shell: ShellState, invocation: Invocation, words: list[
 
 
 COMMANDS: dict[str, Tool] = {
-    **dict.fromkeys(builtins.LISTED, Tool(None)),
-    **{name: Tool(rules.command(name)) for name in RULE_TOOLS},
-    "kubectl": Tool(_kubectl, on_client=True, ask=_kubectl_words),
-    "etcdctl": Tool(_etcdctl, _etcd_words, reads_terminal=True),
-    "etcdutl": Tool(_etcdutl, _etcdutl_words),
-    "etcd-backup": Tool(_etcd_backup, _etcd_backup_words),
-    "kubeadm": Tool(kubeadm.kubeadm, kubeadm.complete, reads_terminal=True),
+    **dict.fromkeys(builtins.LISTED, Tool(OPEN, None)),
+    **{name: Tool(OPEN, rules.command(name)) for name in RULE_TOOLS},
+    "kubectl": Tool(OPEN, _kubectl, on_client=True, ask=_kubectl_words),
+    "etcdctl": Tool(OPEN, _etcdctl, _etcd_words, reads_terminal=True),
+    "etcdutl": Tool(OPEN, _etcdutl, _etcdutl_words),
+    "etcd-backup": Tool(OPEN, _etcd_backup, _etcd_backup_words),
+    "kubeadm": Tool(OPEN, kubeadm.kubeadm, kubeadm.complete, reads_terminal=True),
     **apt.TOOLS,
-    "dropped": Tool(network.dropped),
-    "cloud": Tool(cloud.cloud, on_client=True),
-    "minikube": Tool(minikube.minikube, on_client=True),
-    "ssh": Tool(None, _hosts),
-    "journalctl": Tool(logs.journalctl, _units),
-    "systemctl": Tool(systemctl.systemctl, _services),
-    **{name: Tool(run) for name, run in node_system.NODE_COMMANDS.items()},
-    "service": Tool(systemctl.service),
-    "reboot": Tool(systemctl.reboot),
-    "poweroff": Tool(systemctl.poweroff),
-    "shutdown": Tool(systemctl.shutdown),
-    "tcpdump": Tool(None, _capture),
-    "crictl": Tool(containers.crictl, _runtime),
-    "docker": Tool(docker.docker, docker.complete),
-    "ping": Tool(None, _hosts),
-    "openssl": Tool(openssl.openssl),
-    "scp": Tool(copying.scp),
-    "history": Tool(builtins.history),
-    "help": Tool(builtins.help_),
+    "dropped": Tool(WHY, network.dropped),
+    "cloud": Tool(OPEN, cloud.cloud, on_client=True),
+    "minikube": Tool(OPEN, minikube.minikube, on_client=True),
+    "ssh": Tool(OPEN, None, _hosts),
+    "journalctl": Tool(OPEN, logs.journalctl, _units),
+    "systemctl": Tool(OPEN, systemctl.systemctl, _services),
+    **{name: Tool(OPEN, run) for name, run in node_system.NODE_COMMANDS.items()},
+    "service": Tool(OPEN, systemctl.service),
+    "reboot": Tool(OPEN, systemctl.reboot),
+    "poweroff": Tool(OPEN, systemctl.poweroff),
+    "shutdown": Tool(OPEN, systemctl.shutdown),
+    "tcpdump": Tool(OPEN, None, _capture),
+    "crictl": Tool(OPEN, containers.crictl, _runtime),
+    "docker": Tool(OPEN, docker.docker, docker.complete),
+    "ping": Tool(OPEN, None, _hosts),
+    "openssl": Tool(OPEN, openssl.openssl),
+    "scp": Tool(OPEN, copying.scp),
+    "history": Tool(OPEN, builtins.history),
+    "help": Tool(OPEN, builtins.help_),
 }

@@ -9,6 +9,7 @@ from typing import Literal
 from orrery.cluster import ClusterConfig
 from orrery.kernel import Host, Kernel, LocalizedText, Process, in_korean
 from orrery.node.traffic.network import PodNetwork
+from orrery.records.locks import OPEN, Lock
 from orrery.terminal.command import Invocation
 from orrery.terminal.files import SessionFiles
 from orrery.terminal.journal import HostJournals
@@ -32,6 +33,7 @@ class TerminalServices:
     journal: HostJournals
     shell_on: Callable[[str], Process]  # the process in which commands run on a host; raises OSError
     upgraded: dict[str, str] = field(default_factory=dict)  # by node: the version of its last `kubeadm upgrade`
+    closed: Callable[[], Lock] = lambda: OPEN  # by an exercise
 
 
 @dataclass(slots=True)
@@ -60,6 +62,7 @@ class Tool:
     """A command. `complete` completes a word, given the words between it and the command's name; `ask` does it with a
     request to the cluster. Without both, files are completed."""
 
+    lock: Lock  # OPEN if it tells no more than its real counterpart; only those commands are allowed in an exam
     run: Callable[[ShellState, Invocation], Awaitable[int]] | None  # None: the shell has it
     complete: Callable[[ShellState, list[str], str], list[str]] | None = None
     ask: Callable[[ShellState, Invocation, list[str]], Awaitable[list[str]]] | None = None

@@ -41,6 +41,10 @@ _CLOSED_PORT = 7  # the other host refuses the connection after one round trip
 _INSTALLED = ("jq", "watch", "less", "rev", "nc", "pgrep", "pkill", "pidof", "killall", "xxd", "hexdump", "strings",
               "lsof", "vi", "vim", "nano", "ping", "dig", "host", "tcpdump", "route", "telnet", "column", "envsubst")
 _HINT = " (if a real machine has it, it is not simulated; to list the commands, type help)"
+_LOCKED = localized(
+    "this command is an aid: in an exercise, unlock “Why?” first; exams have no aids",
+    "도움에 해당하는 명령입니다. 실습에서는 먼저 '왜?' 도움을 받으세요. 시험에서는 쓸 수 없습니다.",
+)
 
 
 async def _only_in_containers(shell: Shell, words: list[str], io: Io) -> int:
@@ -192,6 +196,9 @@ class HostSurroundings:
     async def _own(self, shell: Shell, words: list[str], io: Io) -> int:
         name, failures = words[0].rpartition("/")[2], list[Exception]()
         command, is_typed = self._state.commands[name], isinstance(io.stdin, TypedInput)
+        if command.lock & self._services.closed():
+            io.err(f"{name}: {self._state.translated(_LOCKED)}\n")
+            return 1
 
         async def work(process: Process) -> int:
             task, state = process.kernel.current, self.state(shell)

@@ -13,6 +13,7 @@ from typing import Any
 from orrery.cluster import Cluster
 from orrery.kernel import Host, Process, TraceEvent, localized
 from orrery.kernel.faults import find_host
+from orrery.records.locks import Lock
 from orrery.terminal import programs
 from orrery.terminal.carried_session import MAX_CARRIED, CarriedSession
 from orrery.terminal.commands import COMMANDS
@@ -76,6 +77,10 @@ class Terminal:
         }.items():
             kernel.inbox.handle(kind, handler)
         self._services.journal.on_notice = self._notify
+
+    def lock_by(self, closed: Callable[[], Lock]) -> None:
+        """Refuses commands whose lock is closed. `closed` must depend only on the run, so that a replay is the same."""
+        self._services.closed = closed
 
     # -- from outside
 

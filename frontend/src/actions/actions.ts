@@ -14,6 +14,9 @@ import { toasts } from '../state/toasts.svelte';
 type Say = (text: string, bad: boolean) => void;
 const toast: Say = (text, bad) => toasts.say(text, bad);
 
+/** An exam or an exercise has locked it, so nothing has gone wrong. */
+const isLocked = (error: unknown) => error instanceof ApiError && error.status === 403 && ['exam', 'aid'].includes(error.field);
+
 /** Waits for a request and shows its error in one sentence. If it needs a student's code, the page asks for that. */
 export async function attempt<T>(work: Promise<T>, say: Say = toast): Promise<T | undefined> {
   try {
@@ -22,7 +25,7 @@ export async function attempt<T>(work: Promise<T>, say: Say = toast): Promise<T 
     if (error instanceof ApiError && error.field === 'code' && !access.enteringCode) {
       access.enteringCode = true;
       access.load().catch(() => undefined); // the lecturer may have signed this device out
-    } else say(error instanceof Error && error.message ? error.message : t('app.failed'), true);
+    } else say(error instanceof Error && error.message ? error.message : t('app.failed'), !isLocked(error));
     return undefined;
   }
 }

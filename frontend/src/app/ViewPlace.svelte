@@ -7,7 +7,8 @@
   import { backend } from '../backends/current';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
-  import { needOf } from '../state/exercise.svelte';
+  import { IN_AN_EXAM, needsOf } from '../state/exercise.svelte';
+  import { leaveForExam } from './leaving';
   import { loadedViews, loadView } from './registry';
 
   let failed = $state(false);
@@ -18,6 +19,7 @@
     failed = false;
     untrack(() => loadView(view)).catch(() => (failed = route.view === view));
   });
+  $effect(() => void (store.inExam && untrack(leaveForExam)));
   // Things move from one picture to the next. Figures start that themselves; the machines have their places a frame later.
   const main = () => document.querySelector('main')!;
   $effect.pre(() => {
@@ -28,14 +30,14 @@
     if (View && route.view === 'stage') requestAnimationFrame(() => requestAnimationFrame(() => glide(main())));
   });
   /** What an exercise has not allowed, although this view needs it. */
-  const need = $derived([needOf(route.view)].find((each) => each && access.isOwnHere && !access.may(each)));
+  const need = $derived(needsOf(route.view).find((each) => access.isOwnHere && !access.may(each)));
 </script>
 
 {#if !backend.isLive && OF_A_SERVER.includes(route.view)}
   {#await import('../teaching/saved/playing/SavedView.svelte') then { default: SavedView }}<SavedView />{/await}
 {:else if failed}
   <p class="empty muted" role="alert">{t('app.failed')}</p>
-{:else if need}
+{:else if store.inExam ? !IN_AN_EXAM.includes(route.view) : need}
   {#await import('../views/exercises/ClosedView.svelte') then { default: ClosedView }}<ClosedView {need} />{/await}
 {:else if View && !(store.prepared && route.view === 'terminal')}
   <View />

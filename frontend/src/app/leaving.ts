@@ -1,7 +1,10 @@
-/** Ends what would follow a student from a lesson or a scene into an exercise. */
+/** Ends what would follow a student from a lesson or a scene into an exercise or an exam. */
 import { attempt } from '../actions/actions';
 import { teaching } from '../actions/teaching.svelte';
 import { presentation } from '../settings/presentation.svelte';
+import { inClass } from '../backends/current';
+import { currentBranch } from '../state/currentBranch.svelte';
+import { store } from '../state/store.svelte';
 import { faultPanel } from '../state/panel.svelte';
 import { undoOffer } from '../state/undoOffer.svelte';
 import { sixteenMessages } from '../views/sequence/sixteenMessagesState.svelte';
@@ -15,4 +18,10 @@ export function leaveLessonFor(exercise: string): void {
   if (!playing || !leads || playing.exercise === exercise) return;
   presentation.set(false);
   if (own || playing.alone) void attempt(teaching.request({ action: 'end' }));
+}
+
+/** Leaves what the page plays without the server, which has closed everything else. */
+export function leaveForExam(): void {
+  if (teaching.own) leaveLessonFor('');
+  if (store.prepared || inClass?.runsHere(currentBranch.id)) store.goTo('main');
 }

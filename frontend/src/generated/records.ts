@@ -1,8 +1,9 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 729ece6a3d933f026fff91b42e162e40adff813385f51d8763dcd60e744d4fa4
+// schema sha256 1e20cc7e76ee5a6336d71a6d7ca4f9ab98e4ad31bceb2bfa80a41b89d2d48e88
 
 export type Records = unknown;
-export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList;
+export type ServerFrame =
+  RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList | ClosedLocks;
 
 /**
  * What a person's act became: the flow that follows from it.
@@ -3843,6 +3844,16 @@ export interface ListedStudentView {
   student_id: string;
 }
 /**
+ * Comes before a snapshot that lacks locked records, or that has records which were locked until now.
+ */
+export interface ClosedLocks {
+  is_exam: boolean;
+  /**
+   * @default "locks"
+   */
+  type: "locks";
+}
+/**
  * GET /api/raft/losses, one of its list: an experiment in which a separate cluster loses one member after the other
  * until it has no quorum. Times count from the start of the experiment.
  */
@@ -4235,10 +4246,6 @@ export interface ExamView {
   branches: string[];
   exercises: ExerciseCard[];
   has_one_sitting: boolean;
-  /**
-   * @default false
-   */
-  hides_checks: boolean;
   id: string;
   /**
    * @default false

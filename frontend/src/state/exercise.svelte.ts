@@ -6,10 +6,12 @@ import type { ChapterStepRecord, ExerciseRecord } from '../wire';
 export type Permission = ExerciseRecord['allowed'][number];
 export const HAND_IN_MARK = '#/hand-in/';
 
-const NEEDS: Partial<Record<ViewName, Permission | null>> = { exercises: null, exercise: null, course: null, terminal: null, explain: null, check: null, scenes: 'faults', atlas: 'faults' };
+const NEEDS: Partial<Record<ViewName, readonly Permission[]>> = { exercises: [], exercise: [], course: [], terminal: [], explain: ['why'], check: ['why'], access: ['pictures', 'why'], scenes: ['faults'], atlas: ['faults'] };
+/** The only views that an exam leaves open. */
+export const IN_AN_EXAM: readonly ViewName[] = ['exercises', 'exercise'];
 
 /** What an exercise must allow before a view is shown. */
-export const needOf = (view: ViewName): Permission | undefined => (view in NEEDS ? (NEEDS[view] ?? undefined) : 'pictures');
+export const needsOf = (view: ViewName): readonly Permission[] => NEEDS[view] ?? ['pictures'];
 
 class Exercise {
   /** The page is on its way to another branch of an exercise. */

@@ -116,6 +116,8 @@ export class Store {
   stepTables = $state.raw<readonly Tables[]>([]);
   /** The branches whose processes do not answer now. */
   silent = $state.raw<readonly string[]>([]);
+  /** The rules of an exam apply to this person, so the server answers only for the exam's tasks. */
+  inExam = $state(false);
   /** The last change of the run on the screen that the user has not asked for. */
   change = $state.raw<RunChange | null>(null);
   /** Instants from here on can be shown. */
@@ -158,6 +160,8 @@ export class Store {
   private lost = false;
   /** A new connection tells of a lesson before anything else; otherwise there is none. */
   private awaitsLesson = false;
+  /** What the server has said about locks: nothing on this connection, that they change with the next snapshot, or that they have. */
+  private locks: 'none' | 'changing' | 'changed' = 'none';
   private socket: FrameSocket | null = null;
   private firstLeader: FirstLeader | null = null;
   private stale = true;
@@ -219,7 +223,9 @@ export class Store {
         this.silent = []; // the server says it again
         const branch = currentBranch.id;
         this.awaitsLesson = !backend.runsHere(branch);
-        return { type: 'hello', run: this.run?.id ?? null, seq: this.seq, branch, is_away: branch === PREPARED, packs: !backend.runsHere(branch) && typeof DecompressionStream !== 'undefined' };
+        const seq = this.locks === 'none' ? this.seq : null; // locks may have opened meanwhile
+        this.locks = 'none';
+        return { type: 'hello', run: this.run?.id ?? null, seq, branch, is_away: branch === PREPARED, packs: !backend.runsHere(branch) && typeof DecompressionStream !== 'undefined' };
       },
       frame: (frame) => this.take(frame),
       state: (state) => {
@@ -293,11 +299,18 @@ export class Store {
     if (frame.type === 'lesson' || (this.awaitsLesson && (frame.type === 'snapshot' || frame.type === 'batch'))) {
       [this.lesson, this.awaitsLesson] = [frame.type === 'lesson' ? frame.playing : null, false];
     }
+    if (frame.type === 'snapshot' && this.locks === 'none') this.inExam = false;
     if (frame.type === 'presenter') this.presented = frame;
+    else if (frame.type === 'locks') this.lock(frame.is_exam);
     else if (frame.type === 'silent') this.silent = frame.branches;
     else if (frame.type === 'branches') this.follow(frame.branches, false);
     else if (frame.type === 'snapshot') this.begin(frame);
     else if (frame.type === 'batch') this.goOn(frame);
+  }
+
+  private lock(isExam: boolean): void {
+    [this.inExam, this.locks] = [isExam, 'changing'];
+    if (isExam) [this.lesson, this.presented] = [null, null];
   }
 
   /** For a new role: the server knows a connection by the cookie with which it began. */
@@ -457,12 +470,15 @@ export class Store {
   private begin(snapshot: RecordSnapshot): void {
     if (this.prepared) this.recording.begin(0, new Timeline());
     [this.prepared, this.clock, this.stepTables] = ['', null, []];
-    this.change = runChange({ run: this.run, wanted: currentBranch.id, lost: this.lost }, snapshot) ?? this.change;
+    const change = runChange({ run: this.run, wanted: currentBranch.id, lost: this.lost }, snapshot);
+    if (change && !(this.inExam && change.kind === 'closed')) this.change = change; // an exam only hides a branch
     const { live } = this.recording;
     const known = this.run?.id === snapshot.run.id;
     const pastNs = known && !this.playback.live ? this.playback.displayNs : Infinity;
     // After a crash of the server, a run may continue a little earlier.
-    const same = known && snapshot.now_ns >= live.endNs;
+    // With other locks, the past has other records too.
+    const same = known && snapshot.now_ns >= live.endNs && this.locks !== 'changing';
+    if (this.locks === 'changing') this.locks = 'changed';
     const hasEarlierMarks = (snapshot.marks[0]?.t_ns ?? Infinity) < (live.marks[0]?.t_ns ?? Infinity);
     live.load(snapshot, same);
     if (!same) this.recording.begin(snapshot.run.horizon_ns);

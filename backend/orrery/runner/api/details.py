@@ -56,7 +56,6 @@ Collecting = Generator[Detail, None, list[Json]]
 
 
 def answer_at(run: LiveRun, address: str) -> HttpReply:
-    """Each route checks by itself what an exercise allows."""
     replies: list[HttpReply] = []
     path, _, query = address.partition("?")
     DETAILS.answer(run, "GET", path, query, b"", replies.append)

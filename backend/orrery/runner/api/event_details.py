@@ -1,14 +1,15 @@
 """One event, or one flow, in detail."""
 
+from copy import deepcopy
 from typing import Annotated
 
 from pydantic import Field
 
-from orrery.client.events import Reconciled, WaitReported
 from orrery.kernel import localized
 from orrery.records.event_details import EventView, FlowReply
+from orrery.records.record_locks import EVENT_FIELDS, blank_fields
 from orrery.run.facts.messages.flows import flow_from_events
-from orrery.runner.api.aids import need_shown, need_shown_flow, shown_from_ns
+from orrery.runner.api.hidden_setup import need_shown, need_shown_flow, shown_from_ns
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import Refusal, unknown_flow
 from orrery.runner.routes import Routes
@@ -35,9 +36,8 @@ def event(number: int, live_run: LiveRun, near: Annotated[int | None, Field(ge=0
         raise Refusal(404, missing, "event")
     need_shown(live_run, found.t_ns)
     causes = tuple(each for each in found.causes if each.t_ns >= shown_from_ns(live_run))
-    fields = found.fields
-    if not live_run.shows_reasons and found.type in (Reconciled.TYPE, WaitReported.TYPE):
-        fields = {name: value for name, value in fields.items() if name != "reason"}
+    fields = deepcopy(found.fields)
+    blank_fields(fields, EVENT_FIELDS.get(found.type, ()), live_run.exercise.closed)
     return found.model_copy(update={"causes": causes, "fields": fields})
 
 

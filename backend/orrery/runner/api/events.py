@@ -7,7 +7,7 @@ from pydantic import Field
 from orrery.machinery.resources import RESOURCES
 from orrery.records.events import EventPage
 from orrery.run.events.pages import MAX_ROWS, EventFilter, page
-from orrery.runner.api.aids import shown_from_ns
+from orrery.runner.api.hidden_setup import shown_from_ns
 from orrery.runner.live_run import LiveRun
 from orrery.runner.routes import Routes
 

@@ -11,7 +11,7 @@ from orrery.records.events import LogPage, LogRow
 from orrery.records.texts import all_text
 from orrery.run.events.titles import title
 from orrery.run.facts.timeline.component_logs import ComponentLogs
-from orrery.runner.api.aids import shown_from_ns
+from orrery.runner.api.hidden_setup import shown_from_ns
 from orrery.runner.live_run import LiveRun
 from orrery.runner.routes import Routes
 

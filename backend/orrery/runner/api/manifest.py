@@ -9,7 +9,7 @@ from orrery.machinery.objects import dig
 from orrery.machinery.resources import RESOURCES
 from orrery.records.objects import ManifestReply
 from orrery.run.dashboard.inventory import Inventory, as_yaml
-from orrery.runner.api.aids import shown_instant
+from orrery.runner.api.hidden_setup import shown_instant
 from orrery.runner.live_run import LiveRun
 from orrery.runner.routes import Routes
 

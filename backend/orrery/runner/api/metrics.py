@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from orrery.records.metrics import MetricsReply
-from orrery.runner.api.aids import shown_from_ns
+from orrery.runner.api.hidden_setup import shown_from_ns
 from orrery.runner.live_run import LiveRun
 from orrery.runner.routes import Routes
 

@@ -8,6 +8,7 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import DEPLOYMENTS, EVENTS, PODS, REPLICASETS
 from orrery.machinery.selectors import parse_label_selector
+from orrery.records.locks import WHY
 from orrery.records.objects import (
     EventLine,
     ObjectHistory,
@@ -26,7 +27,7 @@ from orrery.run.dashboard.rollouts import rollout_of
 from orrery.run.diagnosis.chains.following import chain_of
 from orrery.run.facts.objects.versions import ObjectTimeline
 from orrery.run.words.names import unknown_resource
-from orrery.runner.api.aids import need_aid, need_shown, shown_from_ns, shown_instant
+from orrery.runner.api.hidden_setup import need_shown, shown_from_ns, shown_instant
 from orrery.runner.dry_run import try_documents
 from orrery.runner.live_run import LiveRun
 from orrery.runner.pasted_documents import read_before, read_objects
@@ -102,15 +103,15 @@ def object_(
     at = at if revision is None else shown_instant(live_run, version.time_ns)
     row, ownership = inventory.row(past, version), Ownership(inventory.rows(at))
     family, more_family = ownership.family(row)
-    rollout = None
+    rollout, tells_why = None, WHY not in live_run.exercise.closed
     if past.resource is DEPLOYMENTS:
-        chain = chain_of(live_run.projections.inquire(at), document) if live_run.shows_reasons else []
+        chain = chain_of(live_run.projections.inquire(at), document) if tells_why else []
         rollout = rollout_of(document, list(inventory.children(row.uid, at, REPLICASETS)), ownership, chain)
     return ObjectReply(
         text=as_yaml(document), object=document, revision=version.revision, t_ns=version.time_ns,
         latest=version is past.versions[-1],
         standing=tuple(status_rows(past.resource, document, inventory, at)),
-        observed=tuple(observed(past.resource, document, live_run.projections.observations, at)),
+        observed=tuple(observed(past.resource, document, live_run.projections.observations, at) if tells_why else ()),
         events=tuple(_events(inventory, row, at)), family=family, more_family=more_family, rollout=rollout,
     )
 
@@ -128,10 +129,8 @@ def pod_logs(
     `container`: Only the lines of this container.
     `previous`: Whether to read the logs from before the last restart.
     `search`: Only lines that contain this text.
-    403: The exercise has not unlocked the pictures.
     404: Objects of this kind have no logs.
     """
-    need_aid(live_run, "pictures")
     inventory = live_run.inventory
     kind = inventory.find(resource)
     if kind is None or kind not in (PODS, *WITH_PODS):
@@ -174,7 +173,8 @@ async def try_(request: TryRequest, live_run: LiveRun) -> TryReply:
     """Returns what POST /api/apply would change, without storing anything."""
     documents = read_objects(request.text)
     before = read_before(request.before, documents)
-    results = await try_documents(live_run, documents, live_run.inventory, request.revision, before)
+    from_ns = shown_instant(live_run, 0)
+    results = await try_documents(live_run, documents, live_run.inventory, request.revision, before, from_ns)
     return TryReply(results=tuple(results))
 
 

@@ -10,7 +10,7 @@ from orrery.records.texts import words
 from orrery.run.menus.catalogue import find_action, offers_for
 from orrery.run.menus.catalogue.subject import ClusterView
 from orrery.run.menus.clicks import MenuCommand
-from orrery.runner.api.aids import shown_instant
+from orrery.runner.api.hidden_setup import shown_instant
 from orrery.runner.api.objects import Instant
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import Refusal
@@ -74,8 +74,7 @@ def progress(live_run: LiveRun, number: int) -> ActionProgress:
     `number`: The number that POST /api/action returned.
     404: The action is unknown, or finished too long ago.
     """
-    found, attempt = _find(live_run, number).progress(), live_run.exercise.attempt
-    return found if attempt is None or "pictures" in attempt.allowed else found.model_copy(update={"path": ()})
+    return _find(live_run, number).progress()
 
 
 @routes.post("/action/{number}/stop")

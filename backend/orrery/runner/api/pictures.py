@@ -7,14 +7,14 @@ from pydantic import Field
 
 from orrery.kernel import localized
 from orrery.records.figures import Figure, PictureSubject, PictureView
-from orrery.runner.api.aids import need_aid
+from orrery.records.locks import OPEN, WHY, refusal_of
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import Refusal
 from orrery.runner.routes import Routes
 from orrery.teaching.pictures import PICTURES, TOPICS, Asked, NothingToDraw
 
 MOST_SUBJECTS = 60
-STORY = "story"  # the picture that draws the history of *Why?*
+LOCKS = {"story": WHY}  # besides the lock of the route
 
 routes = Routes()
 
@@ -43,12 +43,11 @@ def picture(live_run: LiveRun, name: str, subjects: Annotated[str, Field(max_len
 
     `name`: The picture's name, from GET /api/pictures.
     `subjects`: The ids of the things to draw, separated by spaces.
-    403: The exercise has not unlocked the pictures.
+    403: The picture draws a story, and the exercise has not unlocked *Why?*.
     404: There is no such picture, or it has nothing to draw.
     """
-    need_aid(live_run, "pictures")
-    if name == STORY:
-        need_aid(live_run, "why")
+    if refusal := refusal_of(LOCKS.get(name, OPEN), live_run.exercise.closed):
+        raise Refusal(403, refusal, "aid")
     if name not in PICTURES:
         raise Refusal(404, localized(
             "There is no picture '{name}'. Available pictures: {names}.", "{name} 그림이 없습니다. 있는 그림: {names}.",

@@ -7,7 +7,6 @@ from orrery.kernel import localized
 from orrery.records.lessons import RecordedLesson, RecordRequest
 from orrery.records.saved import Rehearsal
 from orrery.records.time import Pace
-from orrery.runner.api.aids import need_shown
 from orrery.runner.live_run import LiveRun
 from orrery.runner.routes import Routes
 from orrery.teaching.lessons.recording import lesson_text
@@ -60,11 +59,7 @@ def rehearse(live_run: LiveRun) -> Rehearsal:
 
 @routes.post("/record")
 def record(live_run: LiveRun, asked: RecordRequest) -> RecordedLesson:
-    """Returns the text of a lesson that repeats what was done in this run.
-
-    403: This belongs to an exercise's setup, which is still hidden.
-    """
-    need_shown(live_run, 0)  # a lesson begins with all earlier actions
+    """Returns the text of a lesson that repeats what was done in this run."""
     return RecordedLesson(text=lesson_text(live_run, asked))
 
 

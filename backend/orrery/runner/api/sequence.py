@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from orrery.records.sequence import SequenceReply
-from orrery.runner.api.aids import need_shown_flow
+from orrery.runner.api.hidden_setup import need_shown_flow
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import unknown_flow
 from orrery.runner.routes import Routes

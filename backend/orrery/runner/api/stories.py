@@ -8,7 +8,6 @@ from orrery.kernel import localized
 from orrery.records.event_details import EventBrief
 from orrery.records.stories import Story
 from orrery.run.narration.flows.flow_story import flow_story, messages_of
-from orrery.runner.api.aids import need_aid
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import Refusal, unknown_flow
 from orrery.runner.routes import Routes
@@ -23,10 +22,8 @@ def story_of_flow(number: int, live_run: LiveRun, at_ns: Instant = None) -> Stor
     """Returns the story of a flow: who did what, and when.
 
     `number`: The flow's number, which an action or a fault returns.
-    403: The exercise has not unlocked *Why?*.
     404: The flow is no longer in the recording, or has not started yet.
     """
-    need_aid(live_run, "why")
     story = flow_story(live_run.projections.causal.log, live_run.history, number, _instant(live_run, at_ns))
     if story is None:
         raise unknown_flow(number)
@@ -38,10 +35,8 @@ def why(live_run: LiveRun, subject: Annotated[str, Field(max_length=600)], at_ns
     """Explains why a Pod, a host, an object or a downtime is in its current state.
 
     `subject`: "pod:UID", "host:NAME", "object:ID" or "downtime:NUMBER".
-    403: The exercise has not unlocked *Why?*.
     404: Nothing is known about the subject at that instant.
     """
-    need_aid(live_run, "why")
     story = live_run.projections.why_at(_instant(live_run, at_ns)).about(subject)
     if story is None:
         raise Refusal(404, localized(
@@ -57,10 +52,8 @@ def messages(live_run: LiveRun, event: int, after: int = 0) -> list[EventBrief]:
 
     `event`: The line's field of the same name.
     `after`: The line's field of the same name.
-    403: The exercise has not unlocked *Why?*.
     404: The messages are no longer in the recording.
     """
-    need_aid(live_run, "why")
     found = messages_of(live_run.history, event, after)
     if found is None:
         raise Refusal(404, localized(

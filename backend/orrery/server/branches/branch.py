@@ -130,6 +130,7 @@ class BranchExercise:
     def __init__(self) -> None:
         self.is_attempt = False  # a student's attempt or its copy, and not an ordinary branch from one
         self.is_private = False  # one of those, or a branch from one: classmates must not see it
+        self.allowed: tuple[str, ...] | None = None  # its attempt's aids and shortcuts, once its run has reported them
         self.help = TakenHelp()  # that its attempt gets, if its run does not have it
         self.ends_s = 0.0  # when the time of its exam is up, in Unix seconds; 0: never
         self.progress: AttemptProgress | None = None
@@ -223,6 +224,8 @@ class Branch:
             self.etcd = [(host, listens) for host, listens in members]
         elif name == "attempt":
             self.exercise.note(AttemptProgress.model_validate_json(data))
+        elif name == "allowed":
+            self.exercise.allowed = tuple(data)
         elif name == "progress":
             self.status.note_progress(data, time.monotonic())
         elif name == "problem":
@@ -237,6 +240,8 @@ class Branch:
         if state is not None:
             self.feed = RecordedFeed(state, self.id)
             self.now_ns = state["now_ns"]
+            attempts = (each for each in state["records"] if each["type"] == "exercise")
+            self.exercise.allowed = next((tuple(each["allowed"]) for each in attempts), None)
 
     def begin(self, opened: dict[str, Any]) -> None:
         """Makes it ready: its run has reached its last instant. `opened` is what the process said."""

@@ -24,14 +24,15 @@ from orrery.server.classroom.students.attempt_branches import alias_of
 from orrery.server.classroom.students.browsers import BrowserAttempts
 from orrery.server.classroom.students.exam_service import ExamService
 from orrery.server.classroom.students.exercise_service import ExerciseService
+from orrery.server.classroom.students.running_exams import RunningExams
 from orrery.server.classroom.teaching import ClassroomFile
 from orrery.server.web import browsers, class_list, exercises, prepared
 from orrery.server.web import lessons as lesson_routes
 from orrery.server.web.access import routes as access_routes
 from orrery.server.web.access.guard import Guard
 from orrery.server.web.access.hosts import HostNames, host_in
+from orrery.server.web.access.locks import Locks
 from orrery.server.web.access.people import People, Person
-from orrery.server.web.access.privacy import Privacy
 from orrery.server.web.access.public_url import BehindProxy, is_https, proxy_of
 from orrery.server.web.access.voters import Voters
 from orrery.server.web.api import (
@@ -73,10 +74,14 @@ def create_api(
     """`kubeconfig` gets the name by which the client has reached this server, and a branch. `first`: further routes."""
     app = FastAPI(title="Orrery", version=__version__, docs_url=None, redoc_url=None, openapi_url=None)
     app.state.manager = manager
-    privacy = Privacy(lambda branch_id: manager.branches.get(branch_id))
-    viewers = Viewers(manager, MAX_VIEWERS, privacy)
+    lessons = lessons or LessonService(manager, LessonLibrary(), ClassroomFile(None), has_class=people.is_class)
+    exercise_service = app.state.exercises = exercise_service or ExerciseService(manager, lessons)
+    exams = RunningExams(exercise_service.clocks)
+    locks = Locks(lambda branch_id: manager.branches.get(branch_id), exams.binds, is_class=people.is_class)
+    viewers = Viewers(manager, MAX_VIEWERS, locks)
+    exams.on_change = viewers.check_locks
     manager.on_branches_ended = viewers.branch_ended
-    people.on_signed_out = viewers.leave_hidden
+    people.on_signed_out = lambda: viewers.dismiss(lambda person: bool(person.code) and not people.is_listed(person))
     manager.on_silence, manager.on_change = viewers.tell_silence, viewers.tell_branches
 
     def owner_of(branch_id: str) -> str | None:
@@ -84,9 +89,7 @@ def create_api(
         return branch.owner if branch is not None else None
 
     guard = app.state.guard = Guard(hosts, people, owner_of)
-    guard.waits_for_vote, guard.privacy = manager.waits_for_vote, privacy
-    lessons = lessons or LessonService(manager, LessonLibrary(), ClassroomFile(None), has_class=people.is_class)
-    exercise_service = exercise_service or ExerciseService(manager, lessons)
+    guard.waits_for_vote, guard.locks = manager.waits_for_vote, locks
     voters = app.state.voters = Voters(lessons.file.state, people)
     terminals = Terminals(manager, guard.check_branch)
 

@@ -13,6 +13,7 @@ from typing import Any
 from orrery.apiserver.verbs.reviews import OWN_TOKEN
 from orrery.machinery.wire import ApiResponse
 from orrery.runner.kubernetes_requests import encoded, failure
+from orrery.runner.refusals import Refusal
 from orrery.server.branches.branch import Branch
 from orrery.server.branches.connection import RunCall, RunCallFailed, RunLost
 from orrery.server.branches.run_manager import NotReady
@@ -49,6 +50,7 @@ class Gateway:
         self, branch: Callable[[str], Branch], token: str, owner_of: Callable[[str], str] = lambda branch: "",
         shown: Callable[[str], str] = str, *, ca_pem: bytes = b"", trusts_clusters: bool = False,
     ) -> None:
+        self.check: Callable[[Branch], object] = lambda branch: None  # raises Refusal if clients may not use it now
         self._branch = branch
         self._owner_of = owner_of
         self._shown = shown
@@ -107,6 +109,8 @@ class Gateway:
                 await server.refuse(*encoded(_unavailable(error)))
             except LookupError as error:
                 await server.refuse(*encoded(failure(404, "NotFound", str(error.args[0]))))
+            except Refusal as error:
+                await server.refuse(*encoded(failure(error.code, "Forbidden", str(error.message))))
 
     def _refusal(self, scope: Scope, branch: str, person: str) -> ApiResponse | None:
         """Why a request is not passed on to the run."""
@@ -137,13 +141,14 @@ class Gateway:
             self._clients += Counter()  # forgets those without requests
 
     def _call(self, operation: str, branch: str, person: str, scope: Scope, **more: object) -> RunCall:
-        """Passes a request on, without our own credentials. Raises RunLost, NotReady, LookupError."""
+        """Passes a request on, without our own credentials. Raises RunLost, NotReady, LookupError, Refusal."""
         certificate = "" if self._is_owner(scope, branch) else scope.get(CERTIFICATE, "")
         headers = unpacked(
             (key, value) for key, value in scope["headers"]
             if key.lower() != b"authorization" or not self._is_known(value, branch)
         )
         used = self._branch(branch)
+        self.check(used)
         used.usage.note_use()
         return used.connection.call(operation, {
             "method": scope.get("method", "GET"), "path": scope["path"],
@@ -186,6 +191,9 @@ class Gateway:
             return
         except LookupError as error:
             await _answer(send, failure(404, "NotFound", str(error.args[0])))
+            return
+        except Refusal as error:
+            await _answer(send, failure(error.code, "Forbidden", str(error.message)))
             return
         waiting = [asyncio.ensure_future(work) for work in (_gone(receive), self._closing.wait())]
         relaying = asyncio.ensure_future(_relay(call, send))

@@ -36,7 +36,7 @@ def add_page(app: FastAPI, worker: WorkerFiles | None = None) -> None:
         `theme`: The page's theme: "dark" or "light".
         307: The branch is private, so the main branch is shown instead.
         """
-        if guard.privacy.hides(guard.person(request), branch):
+        if guard.locks.hides(guard.person(request), branch):
             # After a restart, the id of a student's branch may be another student's.
             query = request.url.remove_query_params("branch").query
             return RedirectResponse(f"./?{query}" if query else "./")

@@ -1,4 +1,4 @@
-"""Every route, websocket and gateway of the server: who may use it, and what it is about.
+"""Every route, websocket and gateway of the server: who may use it, what it is about, and what locks it.
 
 Only this table decides. What is missing here is refused, and a test fails. `make types` writes the page's side of it
 with `python -m orrery.server.web.routes`.
@@ -9,6 +9,8 @@ import sys
 from collections.abc import Mapping
 from enum import Enum
 from typing import NamedTuple
+
+from orrery.records.locks import EXAM, OPEN, PICTURES, UNDECLARED, WHOLE_RUN, WHY, Lock
 
 MIB = 1 << 20
 
@@ -39,105 +41,116 @@ FIXED, CLASS, SERVER, READ, CLOCK, CHANGE = RouteScope
 
 
 class RouteRule(NamedTuple):
-    """`most_bytes`: of the request's body. `has_whole_run`: its answer has an exercise's problem and all hints."""
+    """`lock`: only an OPEN route is allowed in an exam; if it is about a run, then only in the exam's own tasks.
+    `most_bytes`: of the request's body. `serves_exams`: it is OPEN for a request whose body names an `exam`."""
 
     need: Need
     scope: RouteScope
+    lock: Lock
     most_bytes: int = MIB
     is_logged: bool = True
-    has_whole_run: bool = False
+    serves_exams: bool = False
 
 
-def _all(need: Need, scope: RouteScope, method: str, paths: str) -> dict[str, RouteRule]:
-    return {f"{method} {path}": RouteRule(need, scope) for path in paths.split()}
+def _all(need: Need, scope: RouteScope, lock: Lock, method: str, paths: str) -> dict[str, RouteRule]:
+    return {f"{method} {path}": RouteRule(need, scope, lock) for path in paths.split()}
 
 
 ROUTES: Mapping[str, RouteRule] = {
     # The page
-    **_all(Need.LOOK, SERVER, "GET", "/ /explain /healthz /openapi.json /static/{path} /manual /manual/{path}"),
-    "WEBSOCKET /ws": RouteRule(Need.LOOK, READ),
-    "WEBSOCKET /ws/terminal": RouteRule(Need.ACT, CHANGE),
+    **_all(Need.LOOK, SERVER, OPEN, "GET", "/ /explain /healthz /openapi.json /static/{path} /manual /manual/{path}"),
+    "WEBSOCKET /ws": RouteRule(Need.LOOK, READ, OPEN),  # its frames, records and branches are checked one by one
+    "WEBSOCKET /ws/terminal": RouteRule(Need.ACT, CHANGE, OPEN),
     # People
-    **_all(Need.LOOK, CLASS, "GET", "/api/access /api/access/code.svg"),
-    **_all(Need.LOOK, CLASS, "POST", "/api/access/presenter /api/access/code /api/access/leave"),
-    "POST /api/access/branch": RouteRule(Need.LOOK, CLASS, 4 * MIB),
-    "POST /api/access/view": RouteRule(Need.PRESENT, CLASS),
+    **_all(Need.LOOK, CLASS, OPEN, "GET", "/api/access /api/access/code.svg"),
+    **_all(Need.LOOK, CLASS, OPEN, "POST", "/api/access/presenter /api/access/code /api/access/leave"),
+    "POST /api/access/branch": RouteRule(Need.LOOK, CLASS, EXAM, 4 * MIB),
+    "POST /api/access/view": RouteRule(Need.PRESENT, CLASS, EXAM),
     # The class list and exams
-    **_all(Need.PRESENT, CLASS, "GET", "/api/class /api/class/codes.csv /api/class/points.csv"),
-    **_all(Need.PRESENT, CLASS, "POST", "/api/class/list /api/class/list/remove /api/class/code /api/class/exam"),
+    **_all(Need.PRESENT, CLASS, EXAM, "GET", "/api/class /api/class/codes.csv /api/class/points.csv"),
+    **_all(Need.PRESENT, CLASS, EXAM, "POST", "/api/class/list /api/class/list/remove /api/class/code /api/class/exam"),
     # Branches
-    "GET /api/branches": RouteRule(Need.LOOK, SERVER),
-    "POST /api/fork": RouteRule(Need.MAKE_BRANCH, SERVER, 4 * MIB),
-    "POST /api/open": RouteRule(Need.MAKE_BRANCH, SERVER, 32 * MIB),
-    "POST /api/branch": RouteRule(Need.ACT, SERVER),
-    "POST /api/run": RouteRule(Need.PRESENT, SERVER, has_whole_run=True),
-    "GET /api/runs": RouteRule(Need.PRESENT, CLASS),
-    "POST /api/runs": RouteRule(Need.PRESENT, CLASS),
-    "GET /api/kubeconfig": RouteRule(Need.ACT, READ),
+    "GET /api/branches": RouteRule(Need.LOOK, SERVER, EXAM),
+    "POST /api/fork": RouteRule(Need.MAKE_BRANCH, SERVER, EXAM, 4 * MIB),
+    "POST /api/open": RouteRule(Need.MAKE_BRANCH, SERVER, EXAM, 32 * MIB),
+    "POST /api/branch": RouteRule(Need.ACT, SERVER, EXAM),
+    "POST /api/run": RouteRule(Need.PRESENT, SERVER, EXAM),
+    "GET /api/runs": RouteRule(Need.PRESENT, CLASS, EXAM),
+    "POST /api/runs": RouteRule(Need.PRESENT, CLASS, EXAM),
+    "GET /api/kubeconfig": RouteRule(Need.ACT, SERVER, OPEN),  # the gateway checks where it leads
     # The class's lesson; votes are anonymous
-    **_all(Need.LOOK, CLASS, "GET", "/api/lesson /api/lesson/vote"),
-    "POST /api/lesson": RouteRule(Need.PRESENT, CLASS),
-    "POST /api/lesson/vote": RouteRule(Need.LOOK, CLASS, is_logged=False),
-    "GET /api/lesson/votes.csv": RouteRule(Need.PRESENT, CLASS),
+    **_all(Need.LOOK, CLASS, EXAM, "GET", "/api/lesson /api/lesson/vote"),
+    "POST /api/lesson": RouteRule(Need.PRESENT, CLASS, EXAM),
+    "POST /api/lesson/vote": RouteRule(Need.LOOK, CLASS, EXAM, is_logged=False),
+    "GET /api/lesson/votes.csv": RouteRule(Need.PRESENT, CLASS, EXAM),
     # Lessons and their prepared steps; these routes withhold what the class has not reached
-    **_all(Need.LOOK, CLASS, "GET", "/api/lessons /api/lesson/script /api/prepared/{key}/{name}"),
-    "POST /api/lessons": RouteRule(Need.PRESENT, CLASS, 4 * MIB),
-    "POST /api/lesson/prepare": RouteRule(Need.PRESENT, CLASS, is_logged=False),
-    "POST /api/lesson/copy": RouteRule(Need.PRESENT, CLASS, 4 * MIB, is_logged=False),
-    **_all(Need.PRESENT, CLASS, "POST", "/api/lesson/boot /api/lesson/rehearsal /api/lesson/rehearsal/end"),
-    "POST /api/scene/rehearse": RouteRule(Need.PRESENT, CLOCK),
-    "POST /api/record": RouteRule(Need.ACT, CLOCK),
+    **_all(Need.LOOK, CLASS, EXAM, "GET", "/api/lessons /api/lesson/script /api/prepared/{key}/{name}"),
+    "POST /api/lessons": RouteRule(Need.PRESENT, CLASS, EXAM, 4 * MIB),
+    "POST /api/lesson/prepare": RouteRule(Need.PRESENT, CLASS, EXAM, is_logged=False),
+    "POST /api/lesson/copy": RouteRule(Need.PRESENT, CLASS, EXAM, 4 * MIB, is_logged=False),
+    **_all(Need.PRESENT, CLASS, EXAM, "POST", "/api/lesson/boot /api/lesson/rehearsal /api/lesson/rehearsal/end"),
+    "POST /api/scene/rehearse": RouteRule(Need.PRESENT, CLOCK, EXAM),
+    "POST /api/record": RouteRule(Need.ACT, CLOCK, WHY),  # the lesson begins with an exercise's setup
     # Exercises: they concern only the attempts of the person who asks
-    "GET /api/exercises": RouteRule(Need.LOOK, CLASS),
-    "POST /api/exercise": RouteRule(Need.LOOK, SERVER),
-    "GET /api/courses": RouteRule(Need.LOOK, CLASS),
-    **_all(Need.ACT, SERVER, "POST", "/api/exercise/help /api/exercise/step"),
-    "POST /api/exercises/hand-in": RouteRule(Need.LOOK, CLASS),
-    "POST /api/exercises/resume": RouteRule(Need.LOOK, CLASS, 32 * MIB),
-    "GET /api/roster": RouteRule(Need.PRESENT, CLASS),
-    # Clusters in students' browsers; reports come all the time
-    **_all(Need.LOOK, CLASS, "POST", "/api/browser/task /api/browser/branch"),
-    "POST /api/browser/report": RouteRule(Need.LOOK, CLASS, 2 * MIB, is_logged=False),
-    "POST /api/roster/show": RouteRule(Need.PRESENT, CLASS),
+    "GET /api/exercises": RouteRule(Need.LOOK, CLASS, OPEN),
+    "POST /api/exercise": RouteRule(Need.LOOK, SERVER, EXAM, serves_exams=True),
+    "GET /api/courses": RouteRule(Need.LOOK, CLASS, EXAM),
+    **_all(Need.ACT, SERVER, EXAM, "POST", "/api/exercise/help /api/exercise/step"),
+    "POST /api/exercises/hand-in": RouteRule(Need.LOOK, CLASS, EXAM, serves_exams=True),
+    "POST /api/exercises/resume": RouteRule(Need.LOOK, CLASS, EXAM, 32 * MIB),
+    "GET /api/roster": RouteRule(Need.PRESENT, CLASS, EXAM),
+    # Clusters in students' browsers; reports come all the time, and save work that was done before an exam
+    **_all(Need.LOOK, CLASS, EXAM, "POST", "/api/browser/task /api/browser/branch"),
+    "POST /api/browser/report": RouteRule(Need.LOOK, CLASS, OPEN, 2 * MIB, is_logged=False),
+    "POST /api/roster/show": RouteRule(Need.PRESENT, CLASS, EXAM),
     # What does not depend on a run
-    **_all(Need.LOOK, FIXED, "GET", "/api/keywords /api/atlas /api/faults /api/scenes"),
-    **_all(Need.LOOK, SERVER, "GET", "/api/schema /api/raft/losses"),
-    "POST /api/explain": RouteRule(Need.LOOK, SERVER, 8 * MIB),
-    "POST /api/check": RouteRule(Need.PRESENT, CLASS, 64 * MIB, is_logged=False),  # its files may have secrets
+    **_all(Need.LOOK, FIXED, EXAM, "GET", "/api/keywords /api/atlas /api/scenes"),
+    "GET /api/faults": RouteRule(Need.LOOK, FIXED, OPEN),
+    "GET /api/schema": RouteRule(Need.LOOK, SERVER, OPEN),
+    "GET /api/raft/losses": RouteRule(Need.LOOK, SERVER, EXAM),
+    "POST /api/explain": RouteRule(Need.LOOK, SERVER, WHY, 8 * MIB),
+    "POST /api/check": RouteRule(Need.PRESENT, CLASS, WHY, 64 * MIB, is_logged=False),  # its files may have secrets
     # A run's past and present
-    **_all(Need.LOOK, READ, "GET", """
-        /metrics /api/recording /api/recording/{number} /api/info /api/marks /api/metrics /api/etcd/{host}/metrics
+    "GET /api/info": RouteRule(Need.LOOK, READ, OPEN),
+    **_all(Need.LOOK, READ, PICTURES, "GET", """
+        /metrics /api/recording /api/recording/{number} /api/marks /api/metrics /api/etcd/{host}/metrics
         /api/components /api/components/metrics /api/components/{host}/{name}/metrics /api/prometheus /api/pictures
         /api/picture /api/objects /api/object /api/object/history /api/event/{number} /api/flow/{number}
-        /api/story/flow/{number} /api/story/why /api/story/messages /api/sequence/{flow} /api/events /api/manifest
-        /api/logs /api/object/logs /api/rights /api/rights/subjects /api/rights/question /api/rights/body
+        /api/sequence/{flow} /api/events /api/logs /api/object/logs /api/rights /api/rights/subjects /api/rights/body
+        /api/actions
     """),
-    "POST /api/answers": RouteRule(Need.LOOK, READ, is_logged=False),
-    "POST /api/details": RouteRule(Need.LOOK, READ, is_logged=False),
-    "GET /api/actions": RouteRule(Need.LOOK, READ),
-    "GET /api/action/{number}": RouteRule(Need.ACT, READ, is_logged=False),
-    "POST /api/action/line": RouteRule(Need.LOOK, READ, is_logged=False),
-    "POST /api/action/preview": RouteRule(Need.LOOK, READ, is_logged=False),
-    "GET /api/run": RouteRule(Need.LOOK, READ, has_whole_run=True),
-    "GET /api/run/file": RouteRule(Need.LOOK, READ, has_whole_run=True),
-    # Actions in a run
-    **_all(Need.ACT, CLOCK, "POST", "/api/control /api/try /api/scene/next /api/scene/hurry /api/scene/stop"),
-    "POST /api/clock": RouteRule(Need.PRESENT, CLOCK, is_logged=False),  # for tests
-    **_all(Need.ACT, CHANGE, "POST", """
-        /api/fault /api/chaos /api/apply /api/request /api/scale /api/delete /api/etcd/join /api/raft/timing
-        /api/shop /api/repeat /api/action /api/action/{number}/stop
+    **_all(Need.LOOK, READ, WHY, "GET", """
+        /api/story/flow/{number} /api/story/why /api/story/messages /api/manifest /api/rights/question
     """),
-    "POST /api/scene": RouteRule(Need.ACT, SERVER),
+    "POST /api/answers": RouteRule(Need.LOOK, READ, PICTURES | WHY, is_logged=False),  # they answer for other routes
+    "POST /api/details": RouteRule(Need.LOOK, READ, PICTURES | WHY, is_logged=False),
+    "GET /api/action/{number}": RouteRule(Need.ACT, READ, PICTURES, is_logged=False),
+    "POST /api/action/line": RouteRule(Need.LOOK, READ, PICTURES, is_logged=False),
+    "POST /api/action/preview": RouteRule(Need.LOOK, READ, PICTURES, is_logged=False),
+    **_all(Need.LOOK, READ, WHOLE_RUN, "GET", "/api/run /api/run/file"),
+    # Actions in a run; an exercise also refuses the shortcuts that it does not allow
+    "POST /api/control": RouteRule(Need.ACT, CLOCK, OPEN),
+    "POST /api/try": RouteRule(Need.ACT, CLOCK, PICTURES),
+    **_all(Need.ACT, CLOCK, EXAM, "POST", "/api/scene/next /api/scene/hurry /api/scene/stop"),
+    "POST /api/clock": RouteRule(Need.PRESENT, CLOCK, OPEN, is_logged=False),  # for tests
+    **_all(Need.ACT, CHANGE, OPEN, "POST", "/api/apply /api/scale /api/delete"),
+    **_all(Need.ACT, CHANGE, PICTURES, "POST", "/api/action /api/action/{number}/stop"),
+    "POST /api/request": RouteRule(Need.ACT, CHANGE, WHY),
+    **_all(Need.ACT, CHANGE, EXAM, "POST", """
+        /api/fault /api/chaos /api/etcd/join /api/raft/timing /api/shop /api/repeat
+    """),
+    "POST /api/scene": RouteRule(Need.ACT, SERVER, EXAM),
     # Ports of their own
-    "GATEWAY kubernetes": RouteRule(Need.TOKEN, CHANGE),
-    "GATEWAY etcd": RouteRule(Need.LOCAL, CHANGE),
+    "GATEWAY kubernetes": RouteRule(Need.TOKEN, CHANGE, OPEN),
+    "GATEWAY etcd": RouteRule(Need.LOCAL, CHANGE, OPEN),
 }
 
 # Only the server in a student's browser has these.
 IN_A_BROWSER = {
-    "POST /api/own/{action}": RouteRule(Need.LOOK, SERVER), "GET /api/own/{subject}": RouteRule(Need.LOOK, SERVER),
+    "POST /api/own/{action}": RouteRule(Need.LOOK, SERVER, EXAM),
+    "GET /api/own/{subject}": RouteRule(Need.LOOK, SERVER, EXAM),
 }
-UNKNOWN = RouteRule(Need.PRESENT, CHANGE)
+UNKNOWN = RouteRule(Need.PRESENT, CHANGE, UNDECLARED)
 
 _PATTERNS = [
     (re.compile(re.sub(r"\{path\}", ".*", re.sub(r"\{(?!path)\w+\}", "[^/]+", key))), route)

@@ -143,6 +143,7 @@ async def serve(
     add_manual(app)
     add_openapi(app)
     gateway = clients.gateway(exercises)
+    gateway.check = app.state.guard.locks.check_client
     kube_app = WaitingApp()
     kube = kubernetes_server(kube_app, certificate)
     servers = (entrance.server, kube)

@@ -5,6 +5,7 @@ When another run has begun, or this one was started again, the page gets {"type"
 
 import asyncio
 from collections.abc import Callable
+from functools import partial
 from typing import NamedTuple
 
 from fastapi import WebSocket, WebSocketDisconnect
@@ -53,7 +54,6 @@ class Terminals:
         session: RunCall | None = None
 
         def on_frame(text: str) -> None:
-            self._check(person, name)
             line = _line_in(text)
             if line is not None:
                 self._manager.find(name).usage.note_use()
@@ -61,13 +61,14 @@ class Terminals:
 
         try:
             while True:
+                self._check(person, name)
                 connection = (await self._find(name)).connection
                 if session is not None:
                     if connection is session.connection:
                         return
                     await socket.send_text(MOVED)
                 session = connection.call("terminal", arguments, str(person))
-                await _relay(socket, session, on_frame)
+                await _relay(socket, session, partial(self._check, person, name), on_frame)
                 session.cancel()
         except (LookupError, RunCallFailed, RunLost) as error:
             await socket.close(AGAIN, close_reason(error, language))
@@ -107,12 +108,15 @@ async def _receive_text(socket: WebSocket) -> str:
         raise Refusal(422, "a terminal accepts only text frames") from None
 
 
-async def _relay(socket: WebSocket, session: RunCall, on_frame: Callable[[str], object]) -> None:
-    """Until the run ends the session. Raises WebSocketDisconnect when the page does."""
+async def _relay(
+    socket: WebSocket, session: RunCall, check: Callable[[], object], on_frame: Callable[[str], object]
+) -> None:
+    """Until the run ends the session, or `check` refuses a frame. Raises WebSocketDisconnect when the page does."""
 
     async def read() -> None:
         while True:
             text = await _receive_text(socket)
+            check()
             on_frame(text)
             session.send(text)
             await asyncio.sleep(PAUSE_S)
@@ -120,6 +124,7 @@ async def _relay(socket: WebSocket, session: RunCall, on_frame: Callable[[str], 
     async def write() -> None:
         try:
             async for frame in session.items():
+                check()
                 await socket.send_text(frame.decode())
         except RunLost:
             pass

@@ -6,24 +6,29 @@ A page in the background still counts as watched for HIDDEN_S, because a lecture
 and come back. After that it no longer slows down real clients.
 
 A page that is *away* shows a run from elsewhere, as that of a student whose cluster runs in the browser does.
+
+A page gets nothing that is locked for its person. When those locks change, it gets a new snapshot.
 """
 
 import asyncio
 from collections.abc import Callable
 from contextlib import suppress
-from functools import cache
+from functools import cache, partial
 
 from fastapi import WebSocket, WebSocketDisconnect
 from pydantic import ValidationError
 
 from orrery.records.access import PresenterView
-from orrery.records.frames import BranchList, Hello, PageVisibility, SilentBranches
+from orrery.records.frames import BranchList, ClosedLocks, Hello, PageVisibility, SilentBranches
 from orrery.records.lessons import LessonState
+from orrery.records.locks import EXAM, OPEN, UNDECLARED, Lock
+from orrery.records.record_locks import FRAMES
 from orrery.server.branches.connection import RunLost
 from orrery.server.branches.feed import Batches, PageBatch
 from orrery.server.branches.run_manager import RunManager
+from orrery.server.web.access.locks import Locks
 from orrery.server.web.access.people import ClassRole, Person
-from orrery.server.web.access.privacy import Privacy
+from orrery.server.web.locked_frames import batch_for, withholds, without_branches
 
 NO_LESSON = LessonState(playing=None).model_dump_json()  # what a page assumes when it connects
 MAX_WAITING = 200
@@ -32,6 +37,7 @@ HIDDEN_S = 60.0
 MAX_SEEN = 200  # characters of a frame that tells whether the page is visible
 MAX_FRAME = 64 << 10
 BEGIN_S = 0.1  # between two looks at a run that has nothing to show yet
+LOCKED_S = 1.0  # between two looks at whether the time of an exam is up
 MIN_PACKED = 1_000  # bytes; compressing shorter frames saves nothing
 SNAPSHOT_DELAY_S = 0.1  # before a slow page gets its snapshot, so that it can catch up
 
@@ -45,6 +51,8 @@ class Viewer:
         self.lesson = NO_LESSON  # what it was told last
         self.branches: object = None  # the same, if it is away
         self.is_away = False
+        self.closed = OPEN  # the locks of which it was told last
+        self.is_dismissed = asyncio.Event()
         self._waiting: list[PageBatch] = []
         self._woken = asyncio.Event()
         self._feed: Batches | None = None
@@ -96,14 +104,16 @@ class Viewer:
 
     def take_notices(self) -> list[str]:
         notices, self._notices = self._notices, {}
-        return list(notices.values())
+        return [text for kind, text in notices.items() if not FRAMES.get(kind, UNDECLARED) & self.closed]
 
     def branch_ended(self) -> None:
         self.run_has_ended = self.behind = True
         self._woken.set()
 
     async def take_batches(self) -> list[PageBatch]:
-        await self._woken.wait()
+        with suppress(TimeoutError):
+            async with asyncio.timeout(LOCKED_S if EXAM in self.closed else None):
+                await self._woken.wait()
         self._woken.clear()
         waiting, self._waiting = self._waiting, []
         return waiting
@@ -112,9 +122,9 @@ class Viewer:
 class Viewers:
     """All open pages, each with the branch that it shows."""
 
-    def __init__(self, manager: RunManager, most: int, privacy: Privacy) -> None:
+    def __init__(self, manager: RunManager, most: int, locks: Locks) -> None:
         self._manager = manager
-        self._privacy = privacy
+        self._locks = locks
         self._most = most
         self._viewers: list[Viewer] = []
         self._presented = ""  # the latest view of the presenter
@@ -133,7 +143,7 @@ class Viewers:
 
     def present(self, view: PresenterView) -> None:
         """Shows all pages what the presenter looks at."""
-        self._presented, self._privacy.presented = view.model_dump_json(), view.branch
+        self._presented, self._locks.presented = view.model_dump_json(), view.branch
         for viewer in self._viewers:
             viewer.tell("presenter", self._presented)
         self.leave_hidden()
@@ -143,8 +153,38 @@ class Viewers:
         for viewer in filter(self._is_hidden_from, self._viewers):
             viewer.branch_ended()
 
+    def dismiss(self, is_signed_out: Callable[[Person], bool]) -> None:
+        """Closes the websockets of people who were signed out. Their pages reconnect, and ask who they are now."""
+        for viewer in self._viewers:
+            if viewer.person is not None and is_signed_out(viewer.person):
+                viewer.is_dismissed.set()
+
+    def check_locks(self) -> None:
+        """An exam has begun or ended: pages with other locks than before get a new snapshot."""
+        for viewer in self._viewers:
+            if self._closed_for(viewer) != viewer.closed:
+                viewer.branch_ended()
+
+    def _closed_for(self, viewer: Viewer) -> Lock:
+        closed = OPEN if viewer.person is None else self._locks.closed(viewer.person, viewer.branch)
+        return closed if withholds(closed) else OPEN
+
+    def _note_locks(self, viewer: Viewer) -> bool:
+        """Tells a page that its locks have changed, and what an exam had hidden. False if they are the same."""
+        before, viewer.closed = viewer.closed, self._closed_for(viewer)
+        if before == viewer.closed:
+            return False
+        viewer.tell("locks", ClosedLocks(is_exam=EXAM in viewer.closed).model_dump_json())
+        if EXAM in before ^ viewer.closed:
+            viewer.lesson = ""
+            self.tell_lesson(viewer)
+            self.tell_branches(viewer)
+            if self._presented:
+                viewer.tell("presenter", self._presented)
+        return True
+
     def _is_hidden_from(self, viewer: Viewer) -> bool:
-        return viewer.person is not None and self._privacy.hides(viewer.person, viewer.branch)
+        return viewer.person is not None and self._locks.hides(viewer.person, viewer.branch)
 
     def tell_lesson(self, *viewers: Viewer) -> None:
         """Tells these pages, or all, where the lesson is, unless they know it. The presenter is told more."""
@@ -162,13 +202,14 @@ class Viewers:
         owners = {view.owner for view in views}
 
         @cache
-        def list_for(owner: str) -> tuple[object, str]:
-            own = tuple(view for view in views if view.owner in ("", owner) or view.id == self._privacy.presented)
+        def list_for(owner: str, in_exam: Person | None) -> tuple[object, str]:
+            own = tuple(view for view in views if view.owner in ("", owner) or view.id == self._locks.presented)
+            own = tuple(view for view in own if in_exam is None or not self._locks.hides(in_exam, view.id))
             known = [(view.id, view.name, view.state, view.progress, view.message) for view in own]
             return known, BranchList(branches=own).model_dump_json()
 
         for viewer, person in away:
-            known, text = list_for(person.id if person.id in owners else "")
+            known, text = list_for(person.id if person.id in owners else "", person if EXAM in viewer.closed else None)
             if known != viewer.branches:
                 viewer.branches = known
                 viewer.tell("branches", text)
@@ -200,16 +241,17 @@ class Viewers:
         self._viewers.append(viewer)
         self.on_pages()
         listening = asyncio.ensure_future(_until_closed(socket, viewer))
-        playing = asyncio.ensure_future(_tell(socket, viewer) if hello.is_away else self._play(socket, viewer, hello))
+        playing = asyncio.ensure_future((self._tell if hello.is_away else self._play)(socket, viewer, hello))
+        tasks = listening, playing, asyncio.ensure_future(viewer.is_dismissed.wait())
         try:
-            await asyncio.wait((listening, playing), return_when=asyncio.FIRST_COMPLETED)
+            await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
         finally:
             self._viewers.remove(viewer)
             self.on_pages()
             viewer.set_visible(True)
-            for task in (listening, playing):
+            for task in tasks:
                 task.cancel()
-            await asyncio.gather(listening, playing, return_exceptions=True)
+            await asyncio.gather(*tasks, return_exceptions=True)
 
     async def _play(self, socket: WebSocket, viewer: Viewer, hello: Hello) -> None:
         viewer.branch = hello.branch
@@ -218,29 +260,34 @@ class Viewers:
             if (silent := self._silent()).branches:  # before a snapshot that may not come
                 await socket.send_text(silent.model_dump_json())
             while True:
-                for notice in viewer.take_notices() if viewer.lesson != NO_LESSON else ():
-                    await socket.send_text(notice)
                 if self._is_hidden_from(viewer):
                     viewer.branch = ""
+                if has_other_locks := self._note_locks(viewer):
+                    run_id = None  # the batches that it has missed do not fit the records that it has
+                for notice in viewer.take_notices() if viewer.lesson != NO_LESSON or has_other_locks else ():
+                    await socket.send_text(notice)
                 feed = await self._find(viewer.branch)
                 viewer.follow(feed)
                 viewer.behind = viewer.run_has_ended = False
-                missed = feed.since(run_id, seen)
-                if missed is None:
-                    seen = await _send_snapshot(socket, feed, hello)
-                    missed = feed.since(feed.run_id, seen)
+                batches = feed.since(run_id, seen)
+                if batches is None:
+                    snapshot = await feed.snapshot()
+                    batches, seen = [snapshot, *(feed.since(feed.run_id, snapshot.seq) or ())], None
                 run_id = feed.run_id
-                for batch in missed or ():
-                    await _send(socket, batch, hello)
-                    seen = batch.seq
-                while not viewer.behind:
+                while True:
+                    if self._closed_for(viewer) != viewer.closed:
+                        viewer.branch_ended()
+                        run_id = None
+                        break
+                    for batch in batches:
+                        if seen is None or batch.seq > seen:
+                            await _send(socket, self._for(viewer, batch), hello)
+                            seen = batch.seq
+                    if viewer.behind:
+                        break
                     batches = await viewer.take_batches()
                     for notice in viewer.take_notices():
                         await socket.send_text(notice)
-                    for batch in batches:
-                        if seen is None or batch.seq > seen:
-                            await _send(socket, batch, hello)
-                            seen = batch.seq
                 if not viewer.run_has_ended:
                     run_id = None  # too slow: it needs a snapshot
                     await asyncio.sleep(SNAPSHOT_DELAY_S)
@@ -256,19 +303,20 @@ class Viewers:
             await asyncio.sleep(BEGIN_S)
         return feed
 
+    def _for(self, viewer: Viewer, batch: PageBatch) -> PageBatch:
+        if viewer.closed:
+            batch = batch_for(batch, viewer.closed)
+        if EXAM in viewer.closed and viewer.person is not None:
+            batch = without_branches(batch, partial(self._locks.hides, viewer.person))
+        return batch
 
-async def _tell(socket: WebSocket, viewer: Viewer) -> None:
-    with suppress(WebSocketDisconnect):
-        while True:
-            await viewer.take_batches()
-            for notice in viewer.take_notices():
-                await socket.send_text(notice)
-
-
-async def _send_snapshot(socket: WebSocket, feed: Batches, hello: Hello) -> int:
-    snapshot = await feed.snapshot()
-    await _send(socket, snapshot, hello)
-    return snapshot.seq
+    async def _tell(self, socket: WebSocket, viewer: Viewer, hello: Hello) -> None:
+        with suppress(WebSocketDisconnect):
+            while True:
+                await viewer.take_batches()
+                self._note_locks(viewer)
+                for notice in viewer.take_notices():
+                    await socket.send_text(notice)
 
 
 async def _send(socket: WebSocket, batch: PageBatch, hello: Hello) -> None:

@@ -6,6 +6,7 @@ from typing import Any
 from orrery.kernel import MILLISECOND, localized
 from orrery.records.chapters import StepRequest
 from orrery.records.exercises import Aid, Setback
+from orrery.records.locks import OPEN, Lock, closed_by
 from orrery.records.stories import StoryLine
 from orrery.run.simulation import Simulation
 from orrery.teaching.exercises.attempt import ExerciseAttempt
@@ -45,6 +46,12 @@ class ExerciseRun:
         for kind, handler in handlers.items():
             self.kernel.inbox.handle(kind, handler, is_traced=False)
         self.kernel.inbox.refuse = self.refuse
+        simulation.terminal.lock_by(lambda: self.closed)
+
+    @property
+    def closed(self) -> Lock:
+        """The locks of the aids that the attempt does not have."""
+        return OPEN if self.attempt is None else closed_by(self.attempt.allowed)
 
     def prepare(self, exercise: Exercise) -> Iterator[None]:
         """Makes the exercise's problem in this cluster, and begins the attempt. Yields whenever time has passed.

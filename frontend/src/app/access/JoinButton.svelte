@@ -11,7 +11,7 @@
   }
 </script>
 
-{#if !access.actsHere}
+{#if !access.actsHere && !store.inExam}
   {#if access.mine}
     <button class="button primary grow" data-testid="my-branch" disabled={access.mine.state === 'making'} onclick={goToMine}><Icon name="branch" />{t('access.mine')}</button>
   {:else}

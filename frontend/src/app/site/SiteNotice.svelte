@@ -65,7 +65,7 @@
 {:else if isNeeded && problem && !read.includes(occasion)}
   <p class="note low high aligned wrapping gap-4-8 pad-6-16" role="alert" data-testid="site-unsaved">
     <span class="sentence">{problem}</span>
-    {#if !warning}<button class="button small rigid primary" data-testid="site-save" onclick={() => (exercise.record ? (isHandingIn = true) : (dialogs.share = true))}>{t('site.save')}</button>{/if}
+    {#if !warning && !store.inExam}<button class="button small rigid primary" data-testid="site-save" onclick={() => (exercise.record ? (isHandingIn = true) : (dialogs.share = true))}>{t('site.save')}</button>{/if}
     <button class="button small rigid" data-testid="site-note-close" onclick={() => (read = [...read, occasion])}>{t('toast.close')}</button>
   </p>
 {/if}

@@ -44,7 +44,7 @@ export const exercises = {
   'exercise.noHint': 'No hint available',
   'exercise.hintsUsed': '{count} {count|hint|hints} used',
   'exercise.pictures': 'Pictures and Why?',
-  'exercise.offer.why': '“Why?” reveals the cause. In this exercise, using “Why?” counts as a hint.',
+  'exercise.offer.why': '“Why?” reveals causes and fixes. In this exercise, using “Why?” counts as a hint.',
   'exercise.offer.pictures':
     'The pictures reveal things you cannot see in a terminal. In this exercise, opening the pictures counts as one hint.',
   'exercise.take': 'Use a hint and show it',
@@ -112,6 +112,8 @@ export const exercises = {
   'exam.left': 'Time left',
   'exam.tasks': 'Exam tasks',
   'exam.next': 'Next task',
+  'exam.running': 'An exam is in progress. Everything else opens again when it ends.',
+  'exam.toExams': 'Go to the exam',
   'exam.closed': 'During an exam, only the task and the terminal are available.',
   'exam.end': 'End the exam',
   'exam.endAsk': 'You will see your result and can hand in, but you will no longer be able to work on these tasks.',

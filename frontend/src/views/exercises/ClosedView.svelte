@@ -1,14 +1,15 @@
-<!-- In the place of a view that the exercise does not allow. -->
+<!-- In the place of a view that an exercise or an exam does not allow. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
   import { route } from '../../state/route.svelte';
+  import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import AidOffer from '../../inspector/AidOffer.svelte';
   import { attempts } from './attempts.svelte';
   import ExamOver from './ExamOver.svelte';
   import { exercise, type Permission } from '../../state/exercise.svelte';
 
-  const { need }: { need: Permission } = $props();
+  const { need }: { need?: Permission | undefined } = $props();
   const id = $derived(exercise.record?.exercise ?? '');
 </script>
 
@@ -21,7 +22,10 @@
     {:else if attempts.examOf(id)}
       <p>{t('exam.closed')}</p>
       <p>{@render back()}</p>
-    {:else if need === 'pictures'}<AidOffer aid={need}>{@render back()}</AidOffer>
+    {:else if store.inExam}
+      <p>{t('exam.running')}</p>
+      <p><a class="button primary" href="#/exercises">{t('exam.toExams')}</a></p>
+    {:else if need === 'pictures' || need === 'why'}<AidOffer aid={need}>{@render back()}</AidOffer>
     {:else}
       <p>{t('exercise.noScenes')}</p>
       <p class="toolbar"><button class="button" onclick={() => attempts.leave()}>{t('exercise.leave')}</button>{@render back()}</p>

@@ -5,6 +5,7 @@
   import { access } from '../../state/access.svelte';
   import { route } from '../../state/route.svelte';
   import { settings } from '../../settings/settings.svelte';
+  import { store } from '../../state/store.svelte';
   import { teaching } from '../../actions/teaching.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { attempts } from './attempts.svelte';
@@ -51,6 +52,19 @@
 
 {#snippet waiting()}<p class="muted" role="status">{attempts.problem || t('inspect.loading')}</p>{/snippet}
 
+{#snippet exams()}
+  {#each attempts.list?.exams ?? [] as each (each.id)}
+    <section class={['card aligned wrapping gap-16', { running: each.left_s }]}>
+      <div class="grow">
+        <h3>{localize(each.title)}</h3>
+        <p class="muted">{t('exam.facts', { count: each.task_count, minutes: each.minutes })}</p>
+      </div>
+      {#if each.left_s}<ExamClock exam={each} />{/if}
+      <a class="button" href="#/exercises/{each.id}" data-testid="exam-{each.id}">{t(each.left_s ? 'exercise.continue' : each.left_s === 0 ? 'exam.showResult' : 'exam.open')}</a>
+    </section>
+  {/each}
+{/snippet}
+
 <div class="h-full scroll page" data-testid="exercises-view">
   <div class="sheet grid gap-16 one-column">
     {#if exam}
@@ -60,6 +74,11 @@
         <p class="notice aligned wrapping gap-12"><span class="grow">{t('class.opensWhere')}</span><button class="button no-phone" data-testid="manage-exams" onclick={() => teaching.openDesk()}><Icon name="projector" size={1.1} />{t('class.manageExams')}</button></p>
       {/if}
       <StudentIdentity />
+    {:else if store.inExam}
+      <h2>{t('view.exercises')}</h2>
+      <p class="muted leading-wide">{t('exam.running')}</p>
+      <StudentIdentity />
+      {@render exams()}
     {:else if level}
       <p><a class="link touch inline-aligned" href="#/exercises">{t('exercise.all')}</a></p>
       <h2>{t('view.exercises')}: {t('exercise.level', { level })}</h2>
@@ -84,16 +103,7 @@
       {:else}
         {@render waiting()}
       {/each}
-      {#each attempts.list?.exams ?? [] as each (each.id)}
-        <section class={['card aligned wrapping gap-16', { running: each.left_s }]}>
-          <div class="grow">
-            <h3>{localize(each.title)}</h3>
-            <p class="muted">{t('exam.facts', { count: each.task_count, minutes: each.minutes })}</p>
-          </div>
-          {#if each.left_s}<ExamClock exam={each} />{/if}
-          <a class="button" href="#/exercises/{each.id}" data-testid="exam-{each.id}">{t(each.left_s ? 'exercise.continue' : each.left_s === 0 ? 'exam.showResult' : 'exam.open')}</a>
-        </section>
-      {/each}
+      {@render exams()}
     {/if}
   </div>
 </div>

@@ -14,7 +14,7 @@
   const [hue, icon] = $derived(LOOKS[goal.state]);
   const awaited = $derived(record.goals.flatMap(({ id, state }, index) => (goal.needs.includes(id) && state !== 'met' ? [index + 1] : [])));
   const exam = $derived(attempts.ended ?? attempts.examOf(record.exercise));
-  const hasFacts = $derived(goal.state !== 'waiting' && goal.state !== 'met' && (goal.state === 'unknown' || !exam?.hides_checks));
+  const hasFacts = $derived(goal.state !== 'waiting' && goal.state !== 'met' && !exam);
 </script>
 
 <li class="boxed flex gap-12 pad-8-12" style:--hue="var(--{hue})" data-testid="goal-{goal.id}" data-state={goal.state}>

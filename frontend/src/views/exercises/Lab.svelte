@@ -27,6 +27,7 @@
   import Workspace from '../workspace/Workspace.svelte';
   import { attempts } from './attempts.svelte';
   import Brief from './Brief.svelte';
+  import ClosedView from './ClosedView.svelte';
   import CopyBanner from './CopyBanner.svelte';
   import ExamClock from './ExamClock.svelte';
   import ExamOver from './ExamOver.svelte';
@@ -50,6 +51,7 @@
   const exam = $derived(ended ?? attempts.examOf(id));
   const chapter = $derived(attempts.list?.chapters.find((each) => each.id === id));
   const card = $derived(chapter ?? (exam ?? attempts.list)?.exercises.find((each) => each.id === id));
+  const isClosed = $derived(store.inExam && !!attempts.list && !exam);
   const isPassed = $derived(record?.state === 'passed');
   const isOffer = $derived(!(record?.allowed.includes('pictures') ?? true) && isOwn);
   /** The step is changing the cluster, or the student has changed it in this step. */
@@ -71,7 +73,7 @@
   });
   $effect(() => {
     if (!id) return void (route.view === 'exercise' && route.go('exercises'));
-    if (!isMissing) return;
+    if (!isMissing || isClosed) return;
     // Somebody who has chosen another branch stays there. A branch that the server has closed is opened again.
     const go = () => (entered === id && !store.change ? route.go(route.cluster) : attempts.open(id));
     const timer = setTimeout(go, untrack(() => (entered !== id && (currentBranch.id === 'main' || exercise.record) ? 0 : SETTLES_MS)));
@@ -101,7 +103,8 @@
   {/if}
 {/snippet}
 
-{#if !record}
+{#if isClosed}<ClosedView />
+{:else if !record}
   <div class="empty pad-16" data-testid="exercise-starting">
     <div class="grid gap-12 justify-center">
       {#if card}<h2><Marked text={card.title} /></h2>{/if}

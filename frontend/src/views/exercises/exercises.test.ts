@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { formatAddress, parseAddress } from '../../state/route.svelte';
 import type { ExerciseCard, GoalView } from '../../wire';
-import { needOf } from '../../state/exercise.svelte';
+import { needsOf } from '../../state/exercise.svelte';
 import { fileNameOf, handInLink, isHandIn } from './handIn';
 import { paragraphsOf, plain, spansOf } from './markup';
 import { byTopic, mostStuck, newsOf, nextOf, pointsOf } from './progress';
@@ -52,5 +52,5 @@ it('names and recognizes hand-ins', async () => {
 
 it('has an address for each exercise, and closes the views that show the cause', () => {
   expect(formatAddress(parseAddress('#/exercise/run-this-pod'))).toBe('#/exercise/run-this-pod');
-  expect((['terminal', 'exercise', 'stage', 'events', 'scenes'] as const).map(needOf)).toEqual([undefined, undefined, 'pictures', 'pictures', 'faults']);
+  expect((['terminal', 'exercise', 'stage', 'events', 'scenes', 'explain'] as const).map(needsOf)).toEqual([[], [], ['pictures'], ['pictures'], ['faults'], ['why']]);
 });

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import AidOffer from '../../inspector/AidOffer.svelte';
+  import { access } from '../../state/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
@@ -34,6 +36,7 @@
   {/if}
   {#if decision.way_in}
     <p class="notice brass way flex gap-8" data-testid="way-in"><Icon name="bolt" size={1.2} /><span>{wayInText(decision.way_in)}</span></p>
+  {:else if !decision.selected && !access.may('why')}<AidOffer aid="why" />
   {/if}
   {#if wakers.length > 0}
     <p class="muted"><b class="text-ink weight-650">{t('why.back')}</b> {wakers.join(' · ')}{#if stuck}, {t('sched.retryIn', { time: secondsText(Math.max(0, stuck.due_ns - second)) })}{/if}</p>

@@ -1,5 +1,6 @@
 /** Keeps the text of the current terminal through a reload of its tab. */
 import type { IBuffer } from '@xterm/xterm';
+import { store } from '../../state/store.svelte';
 
 const KEY = 'orrery-terminal-output';
 const LONGEST = 64 << 10;
@@ -21,7 +22,8 @@ export function forgetOutput(): void {
   withStorage((storage) => storage.removeItem(KEY));
 }
 
-const place = () => `${location.hash.split('?')[0]}\n`;
+/** An exam's task has the same address as its practice version. */
+const place = () => `${location.hash.split('?')[0]}${store.inExam ? ' exam' : ''}\n`;
 
 /** A browser may deny its storage; the terminal then starts empty. */
 function withStorage<T>(work: (storage: Storage) => T): T | undefined {

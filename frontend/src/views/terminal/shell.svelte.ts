@@ -432,7 +432,7 @@ export class Shell {
     this.editor.execute('end');
     this.screen.redraw();
     const text = this.editor.take();
-    keepValue(KEY, this.editor.history);
+    if (!store.inExam) keepValue(KEY, this.editor.history);
     this.screen.write('\r\n');
     this.kind = 'busy';
     if (begins) [this.host, this.command] = [IN_A_POD.exec(text)?.[1] ?? this.host, text || this.command];
@@ -505,7 +505,8 @@ const HANGUL = /^\p{Script=Hangul}+$/u;
 /** The input for keys that were pressed while a command was running, to be handled at the next prompt. */
 const BACK: Partial<Record<KeyAction, string>> = { enter: '\r', tab: '', backspace: '\x7f', 'end-of-input': '\x04' };
 
+/** An exam does not get the commands of earlier practice, which may include a worked solution. */
 function kept(): string[] {
-  const found = keptValue(KEY);
+  const found = store.inExam ? [] : keptValue(KEY);
   return Array.isArray(found) ? found.filter((line) => typeof line === 'string').slice(-MAX_HISTORY) : [];
 }

@@ -80,9 +80,6 @@ class ExamClocks:
     def begun(self, students: Iterable[str]) -> set[str]:
         return {exam for student in students for exam in self.sittings(student)}
 
-    def is_sitting(self, student: str) -> bool:
-        return any(each.left_s for each in self.sittings(student).values())
-
     def is_running(self, student: str, exam: str) -> bool:
         return any(each.left_s for name, each in self.sittings(student).items() if name == exam)
 

@@ -212,7 +212,7 @@ class ExerciseService:
                 "hints and other help are only available inside your attempt: open it under Exercises",
                 "힌트와 도움은 실습 자체에서만 받을 수 있습니다. 실습 목록에서 여세요.",
             ))
-        if attempt.key.exam or self.clocks.is_sitting(attempt.key.student):
+        if attempt.key.exam:
             raise ValueError(NO_HELP_IN_EXAM)
         async with self.turn(attempt.key.student):
             attempt = self._begun(attempt.key)

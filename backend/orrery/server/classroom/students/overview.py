@@ -53,7 +53,7 @@ def list_for(
             is_time_up=sitting is not None and sitting.is_time_up, is_closed=sitting is not None and sitting.is_closed,
             runs_on=sitting is not None and (sitting.runs_on_s > 0 or is_settling),
             branches=tuple(each.branch.id for each in playing if each.key.exam == name and each.branch is not None),
-            pass_mark=exam.pass_mark, hides_checks=name not in catalogue.own_exams,
+            pass_mark=exam.pass_mark,
         )
 
     sittings, own, playing = service.clocks.sittings(student), attempts.of(student), service.branches.playing(student)

@@ -6,8 +6,10 @@ people        the people who use the server, their roles and limits; the class l
 people_file   keeps them on the disk
 voters        whose vote a request is
 branch_limits how many branches a person may have
-guard         checks each request with hosts, people and the table in `orrery.server.web.routes`
+locks         which branches a person may see, and what an exam or an exercise keeps from them
+guard         checks each request with hosts, people, locks and the table in `orrery.server.web.routes`
 log           who did what
+secret_values who may share a run with the values of its Secrets
 routes        what the page asks about people: roles, a branch of one's own, the presenter's view, the QR code
 
 With `orrery serve --class` there are three roles. The *presenter* may do everything. A *participant* acts only in

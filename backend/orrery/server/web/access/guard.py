@@ -4,25 +4,28 @@ the person sends, and whether they may do this (`orrery.server.web.routes`).
 
 import re
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 
+from pydantic_core import from_json
 from starlette.requests import ClientDisconnect, HTTPConnection, Request
 from starlette.responses import Response
 from starlette.websockets import WebSocket
 
 from orrery.kernel import localized
 from orrery.machinery.yaml import parse_json
+from orrery.records.locks import OPEN
 from orrery.runner.refusals import PAUSED_FOR_VOTE, Refusal, refuse
 from orrery.server.web.access.hosts import HostNames, host_in
+from orrery.server.web.access.locks import Locks
 from orrery.server.web.access.log import is_logged, note, outline_of_body
 from orrery.server.web.access.people import MAX_SOCKETS, ClassRole, People, Person
-from orrery.server.web.access.privacy import Privacy
 from orrery.server.web.access.public_url import is_https, proxy_of, public_url_of
 from orrery.server.web.api.forwarding import response_of
-from orrery.server.web.routes import Need, route_of
+from orrery.server.web.routes import Need, RouteRule, route_of
 
 SAFE_METHODS = ("GET", "HEAD", "OPTIONS")
 COOKIE = "orrery-person"
-COOKIE_S = 30 * 24 * 3600
+COOKIE_S = 400 * 24 * 3600  # the longest that browsers allow; a student without a code has no other way to their work
 
 REFUSALS = {
     ClassRole.PRESENTER: "",
@@ -44,7 +47,7 @@ class Guard:
         self.hosts = hosts
         self.people = people
         self.waits_for_vote: Callable[[str], bool] = lambda branch_id: False
-        self.privacy = Privacy(lambda branch_id: None)
+        self.locks = Locks(lambda branch_id: None, lambda student: False, is_class=people.is_class)
         self._owner_of = owner_of
         self._tells_apart = hosts.is_shared or people.is_class  # people have limits and cookies
 
@@ -78,18 +81,18 @@ class Guard:
             raise Refusal(
                 429, localized("too many requests; wait a moment", "요청이 너무 많습니다. 잠시 기다려 주세요.")
             )
+        branch, route = request.query_params.get("branch", ""), await _rule_of(request)
         if self.people.is_class:
-            branch = request.query_params.get("branch", "")
-            route = route_of(request.method, request.url.path)
             need = route.need
             if request.url.path == "/api/branch":
                 branch, need = await _named_branch(request, need)
             self._check_role(person, need, branch)
-            if request.url.path != "/":  # that route redirects to the main branch instead
-                self.privacy.check(person, branch, route)
             is_of_student = need in (Need.ACT, Need.MAKE_BRANCH) and person.role is not ClassRole.PRESENTER
             if is_of_student and self.waits_for_vote(branch):
                 raise Refusal(403, PAUSED_FOR_VOTE, "role")
+        if request.url.path != "/":  # that route redirects to the main branch instead
+            self.locks.check(person, branch, route)
+        request.state.closed = self.locks.closed(person, branch)
 
     def check_socket(self, socket: WebSocket) -> Person:
         """The person who opens a websocket. Raises Refusal."""
@@ -111,9 +114,11 @@ class Guard:
         return person
 
     def check_branch(self, person: Person, branch: str) -> None:
-        """Raises Refusal if somebody may not act in a branch (any more)."""
+        """Raises Refusal if somebody may not use a terminal in a branch (any more)."""
+        route = route_of("WEBSOCKET", "/ws/terminal")
         if self.people.is_class:
-            self._check_role(person, Need.ACT, branch)
+            self._check_role(person, route.need, branch)
+        self.locks.check(person, branch, route)
 
     def person(self, connection: HTTPConnection) -> Person:
         """The person who sent the request."""
@@ -227,6 +232,14 @@ def _check_size(request: Request) -> None:
             localized("the request is larger than {most} bytes", "요청이 {most}바이트보다 큽니다.", most=most),
             "body",
         )
+
+
+async def _rule_of(request: Request) -> RouteRule:
+    route = route_of(request.method, request.url.path)
+    with suppress(ValueError, KeyError, TypeError):
+        if route.serves_exams and from_json(await request.body())["exam"]:  # the parser of the route's handler
+            return route._replace(lock=OPEN)
+    return route
 
 
 async def _named_branch(request: Request, need: Need) -> tuple[str, Need]:

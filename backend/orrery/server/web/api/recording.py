@@ -8,12 +8,14 @@ from fastapi import APIRouter, Request, Response
 from orrery.kernel import localized
 from orrery.records.base import Model
 from orrery.records.frames import Batch, RecordSnapshot
+from orrery.records.locks import Lock
 from orrery.records.time import ChapterView, RecordingIndex
 from orrery.runner.contents import returns
 from orrery.runner.recording_files import chapters_in
 from orrery.runner.refusals import JSON, Refusal
 from orrery.server.branches.branch import MAIN, Branch
 from orrery.server.branches.run_manager import RunManager
+from orrery.server.web.locked_frames import chapter_for, withholds
 
 
 class ChapterContent(Model):
@@ -45,8 +47,11 @@ def add(api: APIRouter, manager: RunManager) -> None:
         404: The chapter is no longer stored, or has not started yet.
         410: The chapter's file is damaged.
         """
-        packs = "gzip" in request.headers.get("accept-encoding", "")
+        closed: Lock = request.state.closed
+        packs = "gzip" in request.headers.get("accept-encoding", "") and not withholds(closed)
         data, encoding = await asyncio.to_thread(_read, _known(manager, branch).folder.recording, number, packs)
+        if withholds(closed):
+            data = await asyncio.to_thread(chapter_for, data, closed)
         return Response(data, media_type=JSON, headers=encoding)
 
 

@@ -12,6 +12,7 @@ from pydantic_core import core_schema
 
 from orrery import __version__
 from orrery.records.actions import ErrorReply
+from orrery.records.locks import PICTURES, WHOLE_RUN, WHY, Lock
 from orrery.runner.contents import Content
 from orrery.runner.refusals import JSON
 from orrery.runner.routes import parameters_model
@@ -35,6 +36,11 @@ GATEWAYS = {
     "etcd": "Serves the API of each simulated etcd member, on the ports of --etcd-ports.",
 }
 # These mean the same in most routes. A handler's docstring may say something else.
+LOCKED = {
+    PICTURES: "The exercise has not unlocked the pictures.",
+    WHY: "The exercise has not unlocked *Why?*.",
+    WHOLE_RUN: "In a class, only the presenter can do this in an exercise.",
+}
 COMMON_PARAMETERS = {
     "branch": "The id of a branch, from GET /api/branches. The default is the main branch.",
     "at_ns": "An instant of the run's past. The default is now.",
@@ -71,6 +77,7 @@ def _operation(method: str, path: str, rule: RouteRule, handler: Handler, schema
         "summary": description.summary,
         "description": f"{description.details}\n\n{_allowed(rule)}".strip(),
         "x-role": _name(rule.need),
+        "x-locks": [_name(lock) for lock in rule.lock],
         "parameters": list(_parameters(path, handler)),
     }
     if method == "WEBSOCKET":
@@ -92,8 +99,8 @@ def _operation(method: str, path: str, rule: RouteRule, handler: Handler, schema
     return operation
 
 
-def _name(member: Need | RouteScope) -> str:
-    return member.name.lower().replace("_", "-")
+def _name(member: Need | RouteScope | Lock) -> str:
+    return str(member.name).lower().replace("_", "-")
 
 
 def _allowed(rule: RouteRule) -> str:
@@ -140,8 +147,11 @@ def _common_errors(method: str, rule: RouteRule, handler: Handler) -> Iterator[t
         yield 403, "Students' branches are paused while the class votes."
     if rule.scope is RouteScope.CHANGE:
         yield 403, "The exercise forbids this action, or its exam is over."
-    if rule.has_whole_run:
-        yield 403, "In a class, only the presenter can do this in an exercise."
+    if rule.lock:
+        yield 403, "You are in an exam, and the request names none." if rule.serves_exams else "You are in an exam."
+    for lock, meaning in LOCKED.items():
+        if lock in rule.lock:
+            yield 403, meaning
     if "branch" in handler.parameters:
         yield 403, "The branch has another student's exercise."
         yield 404, "There is no such branch."

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 
 from orrery.kernel import DiskFull
+from orrery.records.locks import OPEN
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState, Tool
 from orrery.terminal.tools.apt import installing, queries
@@ -62,7 +63,7 @@ def _tool(program: str) -> Tool:
     def complete(shell: ShellState, words: list[str], current: str) -> list[str]:
         return [word for word in (("kubeadm", "kubectl", "kubelet") if words else verbs) if word.startswith(current)]
 
-    return Tool(run, complete, reads_terminal=True)
+    return Tool(OPEN, run, complete, reads_terminal=True)
 
 
-TOOLS = {**{program: _tool(program) for program in _PROGRAMS}, "dpkg": Tool(queries.dpkg)}
+TOOLS = {**{program: _tool(program) for program in _PROGRAMS}, "dpkg": Tool(OPEN, queries.dpkg)}
