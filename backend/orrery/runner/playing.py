@@ -8,10 +8,11 @@ from orrery.kernel import SECOND
 from orrery.runner.batches import SentBatch
 from orrery.runner.calls import OpenCall
 from orrery.runner.frame_times import FRAME_S, FrameWork
+from orrery.runner.journal import Journal
 from orrery.runner.live_run import LiveRun
 from orrery.runner.pipe import RunPipe
 from orrery.runner.placement_file import PlacementWriter
-from orrery.runner.run_folder import Journal, Position
+from orrery.runner.run_folder import Position
 from orrery.runner.side_fork import SideFork
 from orrery.runner.side_replay import SideReplay
 from orrery.teaching.exercises.progress import progress_of
@@ -59,6 +60,7 @@ class PlayingRun:
         if run.take_poke() or monotonic() - self._last_s >= run.frames.frame_s or run.runs_ahead:
             self._make_frame()
         self._journal.flush()
+        self._tell_unsaved()
         self._placements.flush()
         recorder = run.batches.recorder
         self._tell_change("problem", self._journal.problem or (recorder.problem if recorder is not None else ""))
@@ -98,10 +100,15 @@ class PlayingRun:
 
     def close(self) -> None:
         self._journal.close()
+        self._tell_unsaved()
 
     @property
     def _is_awake(self) -> bool:
         return self.run.is_needed and not self._pipe.is_busy
+
+    def _tell_unsaved(self) -> None:
+        if (unsaved := self._journal.take_unsaved()) is not None:
+            self._tell("unsaved", unsaved)
 
     def _make_frame(self) -> None:
         run, kernel, pace, now_s = self.run, self.run.kernel, self.run.pace, monotonic()

@@ -29,6 +29,7 @@ from orrery.runner.checkpoints import Checkpoints
 from orrery.runner.collector import collect_rarely, return_memory
 from orrery.runner.demo import begin_with_shop
 from orrery.runner.input_trial import try_inputs
+from orrery.runner.journal import Journal
 from orrery.runner.live_run import LiveRun, boot
 from orrery.runner.opening import RunOpening
 from orrery.runner.operations import answer_general, operations_of
@@ -36,7 +37,6 @@ from orrery.runner.pipe import ProcessPipe, RunPipe
 from orrery.runner.placement_file import PlacementWriter
 from orrery.runner.playing import PlayingRun
 from orrery.runner.protocol import Kind, Messages, pack
-from orrery.runner.run_folder import Journal
 from orrery.runner.section_recorder import boot_to_record, record_section
 from orrery.runner.side_fork import SideFork
 from orrery.runner.side_replay import SideReplay

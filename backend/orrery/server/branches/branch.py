@@ -12,9 +12,11 @@ from orrery.records.texts import localize
 from orrery.records.time import BranchView
 from orrery.run.documents import ReplayResult, difference
 from orrery.run.release import release
+from orrery.runner.damage import clock_text, joined
 from orrery.runner.protocol import CLIENT_S
 from orrery.runner.recording_files import last_state
 from orrery.runner.run_folder import RunFolder
+from orrery.runner.unsaved_actions import UnsavedActions
 from orrery.server.branches.connection import RunConnection, RunLost
 from orrery.server.branches.feed import Feed, RecordedFeed
 from orrery.server.branches.recovery import Recovery
@@ -58,9 +60,9 @@ class BranchStatus:
     def tell(self, message: str) -> None:
         self.message = message
 
-    def note_opened(self, difference: str, *, has_digest: bool) -> None:
+    def note_opened(self, difference: str, *, has_digest: bool, has_lost: bool) -> None:
         self.change("ready", difference or None)
-        self.same = not difference if has_digest else None
+        self.same = False if has_lost else not difference if has_digest else None
 
     def note_problem(self, problem: str) -> None:
         self.problem = problem
@@ -90,10 +92,10 @@ class BranchStatus:
 
     @property
     def notice(self) -> str:
-        return self.message if not self.problem else localized(
+        return self.message if not self.problem else joined(self.message, localized(
             "the run continues, but it cannot be saved: {problem}",
             "실행은 계속되지만 저장할 수 없습니다: {problem}", problem=self.problem,
-        )
+        ))
 
 
 class BranchUsage:
@@ -205,7 +207,13 @@ class Branch:
             await asyncio.wait((self._writing,))
 
     def check_reached(self, t_ns: int) -> None:
-        if not self.begun_ns <= t_ns <= self.now_ns:
+        if t_ns < self.begun_ns:
+            raise ValueError(localized(
+                "a branch cannot start before its parent's run begins: choose {time} or later",
+                "브랜치는 실행이 시작되기 전의 순간에서 만들 수 없습니다. {time} 이후의 순간을 고르세요.",
+                time=clock_text(self.begun_ns),
+            ))
+        if t_ns > self.now_ns:
             raise ValueError(localized(
                 "a branch cannot start at a point that its parent has not reached yet",
                 "브랜치는 이미 지나온 순간에서만 만들 수 있습니다.",
@@ -213,6 +221,7 @@ class Branch:
 
     def attach(self, process: ProcessLink) -> None:
         self.process = process
+        self.status.note_problem("")  # the new process reports its own
         self.status.change("making")
 
     def take_news(self, name: str, data: Any) -> None:
@@ -230,6 +239,9 @@ class Branch:
             self.status.note_progress(data, time.monotonic())
         elif name == "problem":
             self.status.note_problem(data)
+            self.folder.forget_saved()
+        elif name == "unsaved":
+            self.folder.keep_unsaved(UnsavedActions(*data))
         elif name == "near-end":
             self.recovery.note_near_end()
         elif name == "error":
@@ -253,12 +265,12 @@ class Branch:
         differs = difference(
             header.run.model_copy(update={"digest": known or ("unknown" if is_old else "")}), replayed
         )
-        self.status.note_opened(differs, has_digest=bool(known))
+        self.status.note_opened(differs, has_digest=bool(known), has_lost=bool(opened["lost"]))
         self.feed = Feed(self.connection, opened["id"], is_for_one=bool(self.owner))
         if is_old:  # from now on it is a run of this release
             with suppress(OSError):
                 run = header.run.model_copy(update={"version": release()})
-                self.folder.write_header(header.model_copy(update={"run": run}))
+                self.folder.write_header(header.model_copy(update={"run": run, "earlier_ns": opened["earlier_ns"]}))
 
     @property
     def pages(self) -> int:

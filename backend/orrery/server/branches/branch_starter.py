@@ -102,7 +102,7 @@ class BranchStarter:
                 branch.begin(await process.connection.ask("open", {
                     "folder": await process.open_folder(branch.folder), "pace": self._pace, "plugins": self._plugins,
                     "settings": self._owner.settings_of(branch), "help": branch.exercise.help.model_dump_json(),
-                    "demo": demo,
+                    "demo": demo, "unsaved": branch.folder.unsaved,
                 }))
                 process.on_end = lambda: self._lost(branch)
             except RunLost:
