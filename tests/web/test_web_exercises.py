@@ -169,7 +169,8 @@ def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) ->
     versions = student.get("object/history", **web).json()["versions"]
     assert [each["changed"] for each in versions if each["t_ns"] <= begun_ns] == [[]]
     assert student.get("object", **web, at_ns=0).json()["object"]["spec"]["replicas"] == 0
-    assert "SECRET-CAUSE" not in json.dumps(student.snapshot) and not student.get("events", to_ns=begun_ns).json()["rows"]
+    assert "SECRET-CAUSE" not in json.dumps(student.snapshot)
+    assert not student.get("events", to_ns=begun_ns).json()["rows"]
     kubeconfig = student.get("kubeconfig").text
     student.scale(1)
     assert replicas(kubeconfig) == 1

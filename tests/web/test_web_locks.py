@@ -62,10 +62,11 @@ def test_every_frame_and_record_declares_its_lock() -> None:
     assert {*FRAME_FIELDS} == {*RecordSnapshot.model_fields, *Batch.model_fields}
     assert [name for name, lock in RECORDS.items() if not lock] == ["exercise", "settings"]
     in_an_exam = {*ExerciseRecord.model_fields} - {each.path for each in RECORD_FIELDS["exercise"]}
-    assert in_an_exam == {*"""
+    reviewed = """
         type id exercise title task state tried begun_ns passed_ns goals rules has_hint hints_used allowed setback
         last_action show next_hint_solves has_variants steps step
-    """.split()}
+    """
+    assert in_an_exam == {*reviewed.split()}
 
 
 def test_every_locked_field_exists() -> None:

@@ -115,7 +115,8 @@ class RecordStore:
     def begin(self) -> None:
         """Starts with the current records, without earlier marks, flows and messages."""
         self.settle()
-        for record_id in [i for i in self.records if i.startswith(("flow/", "progress/", "narrative/", "hop/", "moment/"))]:
+        of_flows = ("flow/", "progress/", "narrative/", "hop/", "moment/")
+        for record_id in [i for i in self.records if i.startswith(of_flows)]:
             del self.records[record_id]
         self.marks = PackedList(1, chunk=MARKS_PACKED)
         self._marks, self._messages, self._outcomes, self._grouped = [], [], [], {}
