@@ -109,6 +109,7 @@ ROUTES: Mapping[str, RouteRule] = {
     "GET /api/schema": RouteRule(Need.LOOK, SERVER, OPEN),
     "GET /api/raft/losses": RouteRule(Need.LOOK, SERVER, EXAM),
     "POST /api/explain": RouteRule(Need.LOOK, SERVER, WHY, 8 * MIB),
+    "POST /api/text": RouteRule(Need.LOOK, SERVER, OPEN, 64 * MIB, is_logged=False),  # a file may have secrets
     "POST /api/check": RouteRule(Need.PRESENT, CLASS, WHY, 64 * MIB, is_logged=False),  # its files may have secrets
     # A run's past and present
     "GET /api/info": RouteRule(Need.LOOK, READ, OPEN),
