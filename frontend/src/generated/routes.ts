@@ -57,6 +57,7 @@ export const SCOPES = {
   'GET /api/schema': 'server',
   'GET /api/raft/losses': 'server',
   'POST /api/explain': 'server',
+  'POST /api/text': 'server',
   'POST /api/check': 'class',
   'GET /api/info': 'read',
   'GET /api/recording': 'read',
