@@ -127,6 +127,20 @@ def test_the_latest_crashed_server_with_the_same_command_is_continued_once(tmp_p
     assert RunStore(tmp_path).left_by_crash(9, CONFIG, "127.0.0.1:1") is None
 
 
+def test_the_branches_of_an_earlier_releases_server_stay_related(tmp_path: Path) -> None:
+    store = RunStore(tmp_path)
+    main, what_if, students = (stored(store, 7) for _ in range(3))
+    store.keep_server(main, ServerState(seed=7, address="here", clients="main", branches=(
+        BranchState(id="main", run=main.id, name="main"),
+        BranchState(id="b1", run=what_if.id, name="what if", parent="main", forked_ns=5),
+        BranchState(id="b2", run=students.id, name="mine", parent="main", forked_ns=5, owner="a student"),
+    )))
+    store.close()
+    assert store.left_by_crash(7, CONFIG, "here", new=True) is None
+    assert store.links.family(main.id) == store.links.family(what_if.id) == [main.id, what_if.id]
+    assert store.links.family(students.id) == [main.id, students.id, what_if.id]
+
+
 def test_a_folder_of_a_later_release_is_refused(tmp_path: Path) -> None:
     (tmp_path / "data.json").write_text('{"orrery": "data/9"}')
     with pytest.raises(StoreError, match="later release"):

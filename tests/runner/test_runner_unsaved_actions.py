@@ -1,5 +1,8 @@
 """Actions that a full disk has refused are read as part of the journal, and written exactly once."""
 
+import asyncio
+from unittest import mock
+
 import pytest
 from full_disk import full_disk
 
@@ -7,9 +10,13 @@ from orrery.cluster import default_config
 from orrery.kernel import Input
 from orrery.run.documents import new_run
 from orrery.runner import unsaved_actions
+from orrery.runner.journal_lines import line_of
 from orrery.runner.recording_files import Recorder, chapters_in
 from orrery.runner.run_folder import Journal, RunFolder
 from orrery.server.branches.run_store import RunStore, StoreError
+from orrery.server.remote.machines import RemoteLink
+from orrery.server.remote.relay import RunOutput
+from orrery.server.remote.run_files import JOURNAL, FileChange
 
 
 @pytest.fixture
@@ -71,6 +78,22 @@ def test_beyond_the_limit_they_are_counted(store, monkeypatch):
     folder, journal = refused(store, 3)
     journal.release()
     assert steps(folder) == [0, 1] and "2 of 4 actions are missing" in folder.find_damage()
+
+
+def test_the_server_keeps_the_actions_of_another_machine_that_it_cannot_write(store):
+    folder = store.new_folder()
+    folder.create(new_run(7, default_config(), 0))
+    first, second = (line_of(Input(number, number, number, "note", {})) for number in (1, 2))
+
+    async def receive():
+        link = RemoteLink(mock.Mock(), mock.AsyncMock(), 1)
+        await link.open_folder(folder)
+        with full_disk():
+            for change in (FileChange(JOURNAL, 0, first), FileChange(JOURNAL, len(first), second)):
+                link.write_files(RunOutput(1, [change], False, b""))
+
+    asyncio.run(receive())
+    assert steps(folder) == [1, 2] and steps(RunFolder(folder.path)) == []
 
 
 def test_a_long_recording_keeps_the_chapters_of_an_earlier_release(tmp_path):

@@ -102,7 +102,7 @@ def test_a_run_opened_from_its_link_or_file_has_the_same_digest(server: LiveServ
 
 def test_an_invalid_fork_or_run_is_rejected_in_one_sentence(server: LiveServer) -> None:
     for path, body, word in (
-        ("/api/fork", {"t_ns": 0}, "parent has not reached"),
+        ("/api/fork", {"t_ns": 0}, "before its parent's run begins"),
         ("/api/fork", {"t_ns": 1 << 60}, "parent has not reached"),
         ("/api/open", {"text": "nonsense!"}, "valid run link"),
         ("/api/open", {"text": "{}"}, "seed"),
