@@ -36,7 +36,7 @@ def command(context: click.Context) -> None:
 @data_option
 def list_(data: Path | None) -> None:
     """List the classes, most recently used first."""
-    rows = [("CLASS", "LAST USED", "STUDENTS", "ATTEMPTS", "SITTINGS", "QUESTIONS", "IN USE")]
+    rows: list[tuple[str, ...]] = [("CLASS", "LAST USED", "STUDENTS", "ATTEMPTS", "SITTINGS", "QUESTIONS", "IN USE")]
     with _classes(data) as classes:
         for each in classes.all():
             counts = (len(each.students), len(each.attempts), each.sittings, each.questions)
