@@ -9,11 +9,13 @@ from pathlib import Path
 import pytest
 
 from orrery.cli.application import run as orrery
+from orrery.server.branches.run_links import RunLink, RunLinks
 from orrery.server.classroom.hand_in_key import own_key
 from orrery.system.locks import lock_folder
 
 ARCHIVE = Path(__file__).parents[1] / "compat" / "9d339b7cb" / "data.tar.gz"
 CLASS, STUDENT, ATTEMPT, EXAM = "18800", "p5-5185494a", "30a23a4cc46af5b5", "401379ad051d"
+BRANCH = "9b14c85ac8090eaa"
 
 
 @pytest.fixture
@@ -59,18 +61,20 @@ def test_the_list_counts_what_a_class_has_and_changes_nothing(data, capsys):
 
 
 def test_everything_of_a_class_is_deleted(data, capsys, monkeypatch):
+    RunLinks(data / "runs").write(BRANCH, RunLink(owner=STUDENT))
     before = files(data)
     monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
     assert delete(data) == 0
     printed = capsys.readouterr().out
-    assert all(words in printed for words in ("2 students", "1 attempt and 1 exam sitting", "1 question"))
-    assert files(data) == without(before, "classes/", "exams/", f"runs/{ATTEMPT}/")
+    assert all(words in printed for words in ("2 students", "1 attempt and 1 exam sitting", "1 run", "1 question"))
+    assert files(data) == without(before, "classes/", "exams/", f"runs/{ATTEMPT}/", f"runs/{BRANCH}/")
     assert not (data / "classes" / CLASS).exists()
 
 
 def test_other_classes_and_the_presenter_keep_their_work_and_the_copy_of_their_exam(data):
     add_class(data, "p1-other")
     copy_work(data, "p1-other", "a" * 16)
+    RunLinks(data / "runs").write(BRANCH, RunLink(owner="p1-other"))
     copy_work(data, "", "b" * 16)
     before = files(data)
     assert delete(data, CLASS, "--yes") == 0

@@ -1,7 +1,7 @@
 """The classes in a data folder, for `orrery class`.
 
-A class is a folder in `classes/`, with the attempts and sittings of the students that it names. The presenter's
-attempts, other runs and the key for hand-ins belong to no class.
+A class is a folder in `classes/`, with the attempts, sittings and own branches of the students that it names. The
+presenter's attempts, other runs and the key for hand-ins belong to no class.
 """
 
 from collections.abc import Iterator
@@ -23,13 +23,14 @@ from orrery.system.locks import lock_folder
 
 @dataclass(frozen=True, slots=True)
 class StoredClass:
-    """`name`: of its folder, which is the port that it was last taught on. `students`: their people's ids. `attempts`:
-    their students, by their runs' ids. `questions`: those with votes."""
+    """`name`: of its folder, which is the port that it was last taught on. `students`: their people's ids. `attempts`
+    and `branches`: their students, by their runs' ids. `questions`: those with votes."""
 
     name: str
     used_s: float
     students: frozenset[str]
     attempts: dict[str, str]
+    branches: dict[str, str]
     sittings: int
     questions: int
 
@@ -44,13 +45,17 @@ class StoredClasses:
         """Returns the classes, the most recently used first."""
         labels = {folder.id: read_label(folder) for folder in self._store.attempts()}
         owners = {run: label.key.student for run, label in labels.items() if label is not None}
+        links = {run.id: self._store.links.of(run.id) for run in self._store.list({}).runs}
+        makers = {run: link.owner for run, link in links.items() if link is not None}
         found = []
         for path in filter(written_s, self._folder.glob("*/")):
             people = PeopleFile(path / PEOPLE).read().people
             students = frozenset(each.id for each in people if each.is_student or each.student_id)
-            attempts = {run: student for run, student in owners.items() if student in students}
+            attempts, branches = _runs_of(students, owners), _runs_of(students, makers)
             sittings = sum(len(self._clocks.sittings(student)) for student in students)
-            found.append(StoredClass(path.name, written_s(path), students, attempts, sittings, _questions(path)))
+            found.append(StoredClass(
+                path.name, written_s(path), students, attempts, branches, sittings, _questions(path)
+            ))
         return sorted(found, key=lambda each: each.used_s, reverse=True)
 
     def is_in_use(self, name: str) -> bool:
@@ -74,7 +79,7 @@ class StoredClasses:
             found = classes.pop(name)
             yield found
             shared = {student for other in classes.values() for student in other.students}  # if a folder was copied
-            self._delete_work(found.students - shared, found.attempts)
+            self._delete_work(found.students - shared, found.attempts | found.branches)
             for file in (copy_of(path / PEOPLE), path / LESSONS, path / PEOPLE):
                 remove_file(file)
         except BaseException:
@@ -82,14 +87,18 @@ class StoredClasses:
             raise
         lock.remove_folder()
 
-    def _delete_work(self, students: frozenset[str], attempts: dict[str, str]) -> None:
-        for run in (run for run, student in attempts.items() if student in students):
+    def _delete_work(self, students: frozenset[str], runs: dict[str, str]) -> None:
+        for run in _runs_of(students, runs):
             self._store.delete(run)
         others = (student for student in self._clocks.students() if student not in students)
         for exam in self._clocks.begun(students) - self._clocks.begun(others):
             ExamFiles(self._store.root).delete(exam)
         for student in students:
             self._clocks.delete(student)
+
+
+def _runs_of(students: frozenset[str], owners: dict[str, str]) -> dict[str, str]:
+    return {run: student for run, student in owners.items() if student in students}
 
 
 def _questions(folder: Path) -> int:

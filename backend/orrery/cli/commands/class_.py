@@ -53,7 +53,7 @@ def list_(data: Path | None) -> None:
 def delete(name: str, data: Path | None, yes: bool) -> None:
     """Delete a class with its students, votes, attempts and exam results.
 
-    Earlier runs, your own attempts and the key that signs hand-ins are kept.
+    The key that signs hand-ins is kept, and so are your own runs and attempts.
     """
     with _classes(data) as classes, classes.deleting(name) as found:
         click.echo(
@@ -61,6 +61,7 @@ def delete(name: str, data: Path | None, yes: bool) -> None:
             f"  {_counted(len(found.students), 'student')}, including names and codes\n"
             f"  {_counted(len(found.attempts), 'attempt')} and {_counted(found.sittings, 'exam sitting')}, including "
             "all points\n"
+            f"  {_counted(len(found.branches), 'run')} that students made as their own branches\n"
             f"  the votes on {_counted(found.questions, 'question')}"
         )
         if not yes and not _is_confirmed():

@@ -159,7 +159,7 @@ class AttemptBranches:
     def _rest(self, attempt: KeptAttempt, branch: Branch) -> None:
         student = attempt.key.student
         if student in self._copies and self._copies[student][1] is attempt and not self._copies[student][0].pages:
-            self.delete(self._copies.pop(student)[0].folder)
+            self._copies[student][0].rest()
         if attempt is self._attempts.of(student)[-1]:
             branch.rest()
             self._manager.announce()
