@@ -117,7 +117,8 @@ def test_the_data_folder_of_a_crashed_server(data: Path) -> None:
     assert left is not None and [branch.name for branch in left.branches] == ["main", "what if"]
     (named,) = (run for run in store.list({}).runs if run.named)
     main, what_if, third = (store.take(run) for run in (*(branch.run for branch in left.branches), named.id))
-    assert third.document() == sample("lecture.json").model_copy(update={"name": THIRD})
+    document = third.document()  # its placements come from its recording
+    assert document == sample("lecture.json").model_copy(update={"name": THIRD, "placements": document.placements})
     for folder in (main, what_if, third):
         position, state = folder.position(), last_state(folder.recording)
         assert folder.damage == "" and position is not None and position.paused

@@ -10,8 +10,9 @@ from orrery.cluster import default_config
 from orrery.kernel import Input
 from orrery.run.documents import new_run
 from orrery.runner import recording_files
+from orrery.runner.journal import Journal
 from orrery.runner.recording_files import Recorder, chapters_in
-from orrery.runner.run_folder import Journal, Position, RunFolder
+from orrery.runner.run_folder import Position, RunFolder
 from orrery.server.remote.run_files import Written, pack, unpack, write
 
 pytestmark = pytest.mark.integration

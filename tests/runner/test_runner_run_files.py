@@ -10,9 +10,11 @@ import pytest
 from orrery.cluster import default_config
 from orrery.kernel import Input
 from orrery.run.documents import new_run
+from orrery.runner import journal as journal_file
 from orrery.runner import private_files, recording_files, run_folder
+from orrery.runner.journal import Journal
 from orrery.runner.recording_files import Recorder, chapters_in, last_state
-from orrery.runner.run_folder import Journal, Position, RunFolder
+from orrery.runner.run_folder import Position, RunFolder
 
 
 def action(number: int, more: str = "") -> Input:
@@ -45,7 +47,7 @@ def disk(monkeypatch: pytest.MonkeyPatch) -> FullDisk:
     def write_all(descriptor: int, data: bytes) -> None:
         full.write(descriptor, memoryview(data))
 
-    for module in (private_files, run_folder, recording_files):
+    for module in (private_files, run_folder, journal_file, recording_files):
         monkeypatch.setattr(module, "write_all", write_all)
         if hasattr(module, "RETRY_S"):
             monkeypatch.setattr(module, "RETRY_S", 0.0)
@@ -164,7 +166,7 @@ def test_the_last_recorded_instant_can_be_shown_and_later_ones_are_cut_off(tmp_p
 
 
 def test_files_that_end_anywhere_are_continued(folder: RunFolder, monkeypatch: pytest.MonkeyPatch) -> None:
-    for module in (private_files, run_folder):
+    for module in (private_files, run_folder, journal_file):
         monkeypatch.setattr(module, "sync", lambda descriptor: None)
     recorder = Recorder(folder.recording)
     recorder.begin(1, _snapshot(1))

@@ -10,9 +10,10 @@ from orrery.cluster import default_config
 from orrery.kernel import Input
 from orrery.run.documents import new_run
 from orrery.runner import unsaved_actions
+from orrery.runner.journal import Journal, save_unsaved
 from orrery.runner.journal_lines import line_of
 from orrery.runner.recording_files import Recorder, chapters_in
-from orrery.runner.run_folder import Journal, RunFolder
+from orrery.runner.run_folder import RunFolder
 from orrery.server.branches.run_store import RunStore, StoreError
 from orrery.server.remote.machines import RemoteLink
 from orrery.server.remote.relay import RunOutput
@@ -50,7 +51,7 @@ def test_they_count_once_however_much_of_them_was_written(store, written_bytes):
     with (folder.path / "inputs").open("ab") as file:
         file.write(folder.unsaved.data[:written_bytes])
     assert steps(folder) == [0, 1, 2, 3] and not folder.find_damage()
-    assert folder.save_unsaved() and steps(RunFolder(folder.path)) == [0, 1, 2, 3]
+    assert save_unsaved(folder) and steps(RunFolder(folder.path)) == [0, 1, 2, 3]
 
 
 def test_a_closed_run_stays_locked_until_its_actions_are_saved(store, tmp_path):

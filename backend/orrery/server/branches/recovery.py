@@ -14,6 +14,7 @@ from time import monotonic
 from orrery.kernel import localized
 from orrery.run.release import release
 from orrery.runner.damage import clock_text, joined
+from orrery.runner.journal import save_unsaved
 from orrery.runner.run_folder import NEAR_END_NS, RunFolder
 from orrery.server.branches.connection import RunCallFailed
 from orrery.server.branches.fatal_inputs import Trial, inputs_to_keep
@@ -73,7 +74,7 @@ class Recovery:
         and so is one whose actions are not all on the disk. Raises OSError or ValueError."""
         folder, self.has_error = self._folder, False
         document = await asyncio.to_thread(folder.outline)
-        if document.version != release() or not await asyncio.to_thread(folder.save_unsaved):
+        if document.version != release() or not await asyncio.to_thread(save_unsaved, folder):
             return ""
         times_ns = await asyncio.to_thread(folder.input_times_ns)
         prepared = await asyncio.to_thread(folder.place_of_last, BEGIN, COPY)  # an exercise's own inputs

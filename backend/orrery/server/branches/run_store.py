@@ -33,6 +33,7 @@ from orrery.records.runs import RunList, StoredRun
 from orrery.records.texts import localize
 from orrery.run.release import release
 from orrery.runner.damage import copy_of, joined, keep_original, read_copy, read_intact, restored_from_copy, write_twice
+from orrery.runner.journal import save_unsaved
 from orrery.runner.private_files import NotSaved, make_folder, replace_file
 from orrery.runner.run_folder import RunFolder
 from orrery.runner.run_header import LATER_FORMAT
@@ -135,7 +136,7 @@ class RunStore:
     def save_actions(self, playing: Container[str] = ()) -> None:
         """Tries again to write the actions that a full disk has refused, except for runs that have a process."""
         for folder in [self._folder(run) for run in [*self._unsaved] if run not in playing]:
-            if folder.save_unsaved() and folder.id in self._held:
+            if save_unsaved(folder) and folder.id in self._held:
                 self.release(folder)
 
     def close(self) -> None:
