@@ -126,4 +126,12 @@ class RunLink(Model):
     code_bytes: int
     inputs: int
     now_ns: int
-    digest: str                 # all 64 hex digits
+    digest: str                 # all 64 hex digits; "" if values of Secrets were left out
+    secret_values: int = 0      # how many people have supplied; they are left out unless the request includes them
+    first_secret_ns: int = 0    # when the first of them was supplied
+
+
+class SharedOutcome(Model):
+    """GET /api/run/outcome: whether the run ends differently without the values of its Secrets."""
+
+    outcome: Literal["same", "changed", "unknown"]

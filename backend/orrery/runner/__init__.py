@@ -17,6 +17,7 @@
     command_run      the run of `orrery run` and `orrery replay`, in the command's own process
 
     api/             the page's HTTP API, as far as it concerns one run
+    sharing/         leaves the values of Secrets out of a run that is shared
     failure_replay/  turns a failure that `orrery chaos` found into a run that the page can show
 
 Real clients arrive in `kubernetes_requests`, `kubernetes_streams` and `etcd_requests`, the page's terminals in

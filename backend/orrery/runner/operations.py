@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping
 
 from orrery.records.time import BranchView
+from orrery.run.documents import document_of
 from orrery.run.frames import to_json
 from orrery.runner.api import GENERAL_ROUTES, ROUTES
 from orrery.runner.attempts import give_help, take_step, tell_failed_copy
@@ -14,6 +15,7 @@ from orrery.runner.live_run import TIME_IS_UP, LiveRun
 from orrery.runner.protocol import RunSettings
 from orrery.runner.refusals import HttpReply
 from orrery.runner.routes import Routes
+from orrery.runner.sharing.redaction import without_secrets
 from orrery.runner.terminals import open_terminal
 from orrery.teaching.lessons.outline import Section
 from orrery.teaching.lessons.playing import scene_of
@@ -37,6 +39,7 @@ def operations_of(run: LiveRun) -> Mapping[str, Operation]:
         "terminal": lambda call: open_terminal(run, call),
         "help": lambda call: give_help(run, call),
         "step": lambda call: take_step(run, call),
+        "shared-run": lambda call: _tell_shared_run(run, call),
         "failed-copy": lambda call: tell_failed_copy(run, call),
     }
 
@@ -66,6 +69,13 @@ def _send_snapshot(run: LiveRun, call: OpenCall) -> None:
     """Ends with the number of the last batch, and the current state for a page."""
     snapshot = run.snapshot()
     call.end([snapshot.seq, to_json(snapshot, run.store.guard)])
+
+
+def _tell_shared_run(run: LiveRun, call: OpenCall) -> None:
+    """Ends with the run's document with and without the values of its Secrets; with None if it has none."""
+    whole = document_of(run.kernel, run.config)
+    shared = without_secrets(run, whole)
+    call.end([whole.model_dump_json(), shared.document.model_dump_json()] if shared.values else None)
 
 
 def _count_viewers(run: LiveRun, call: OpenCall) -> None:

@@ -57,6 +57,7 @@ from orrery.run.facts.messages.standing_watches import StandingWatches
 from orrery.run.facts.messages.watch_requests import WatchRequests
 from orrery.run.facts.objects.observations import Observations
 from orrery.run.facts.objects.reports import Reports
+from orrery.run.facts.objects.secret_values import SecretValues
 from orrery.run.facts.objects.versions import ObjectVersions
 from orrery.run.facts.reach.services import ServiceReach
 from orrery.run.facts.scheduling.schedulers import Scheduling
@@ -113,6 +114,7 @@ class Projections:
         self.safety = self._add(Safety, store, kernel)
         self.objects = self._add(GuardedObjects, store, cluster)
         self.object_versions = self._add(ObjectVersions, self.objects)
+        self.secrets = self._add(SecretValues, kernel, self.objects)
         self.logs = self._add(ComponentLogs, kernel)
         self.observations = self._add(Observations)
         self._add(DeletedMachines, kernel, self.objects, self.machines)

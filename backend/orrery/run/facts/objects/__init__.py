@@ -5,5 +5,6 @@
     custom_kinds   the names and columns of custom resources
     observations   what controllers and kubelets last observed of each object
     reports        why components wait, and for how long each reason held
+    secret_values  every value that a Secret had or was asked to have
     stored_policy  lets an authorizer decide without an API server
 """

@@ -1,0 +1,90 @@
+"""The values of all Secrets that were stored or sent to an API server, so that a shared run can leave them out."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+from orrery.etcd.events import EtcdApplied
+from orrery.kernel import Kernel, MessageSent
+from orrery.machinery.encoding.bodies import decode_body
+from orrery.machinery.encoding.byte_text import text_of
+from orrery.machinery.portable import strict_base64
+from orrery.machinery.resources import SECRETS
+from orrery.machinery.wire import ApiRequest, StatusError
+from orrery.run.facts.handlers import Handlers
+from orrery.run.facts.objects.stored import Objects, Stored
+
+DATA_FIELDS = ("data", "stringData")
+MOST_KEPT = 64 << 20  # characters
+_OVERHEAD = 200  # of an entry, in characters
+
+
+class SecretEntry(NamedTuple):
+    """One key of a Secret, with its value decoded."""
+
+    key: str
+    value: str
+
+
+class SecretValues:
+    """`seen` has each entry with the number of inputs that the run had taken when it first appeared."""
+
+    def __init__(self, kernel: Kernel, objects: Objects) -> None:
+        self._kernel = kernel
+        self._size = 0
+        self.seen: dict[SecretEntry, int] = {}
+        objects.watch(self._stored)
+
+    def handlers(self) -> Handlers:
+        return {MessageSent: self._sent}
+
+    def _sent(self, event: MessageSent) -> None:
+        request = event.body
+        if type(request) is ApiRequest and request.body and is_secrets_path(request.path):
+            self._note(requested(request.headers, request.body))
+
+    def _stored(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
+        if after is not None and after.resource is SECRETS:
+            self._note(after.document)
+
+    def _note(self, document: object) -> None:
+        for entry in entries_of(document):
+            if entry not in self.seen and self._size < MOST_KEPT:
+                self._size += len(entry.value) + _OVERHEAD
+                self.seen[entry] = len(self._kernel.inbox.inputs)
+
+
+def is_secrets_path(path: str) -> bool:
+    return "/secrets" in path and path.startswith("/api/")
+
+
+def requested(headers: Mapping[str, str], body: object) -> object:
+    """Returns the document in a request's body, or None if it cannot be read."""
+    if not isinstance(body, bytes | str):
+        return body
+    with suppress(StatusError):
+        return decode_body(headers.get("content-type", ""), body)
+    return None
+
+
+def entries_of(document: Any) -> Iterator[SecretEntry]:
+    """Yields the entries of a Secret, or of any kind of patch for one. The document need not be valid."""
+    if isinstance(document, list):
+        for operation in document:
+            if isinstance(operation, Mapping) and "value" in operation:
+                field, _, key = str(operation.get("path")).lstrip("/").partition("/")
+                yield from entries_of({field: {key: operation["value"]} if key else operation["value"]})
+    elif isinstance(document, Mapping):
+        for field in DATA_FIELDS:
+            data = document.get(field)
+            for key, value in data.items() if isinstance(data, Mapping) else ():
+                if type(value) in (str, int, float):
+                    yield SecretEntry(str(key), decoded(str(value)) if field == "data" else str(value))
+
+
+def decoded(value: str) -> str:
+    """Returns the text that base64 stands for. People also forget to encode a value; it is returned as it is."""
+    try:
+        return text_of(strict_base64("".join(value.split())))
+    except ValueError:
+        return value
