@@ -5,6 +5,7 @@
   import Icon from '../parts/Icon.svelte';
   import { readTextFile } from '../model/textFile';
   import { saveLinked } from '../actions/serverFile';
+  import { access } from '../state/access.svelte';
   import { api } from '../state/api';
   import { currentBranch } from '../state/currentBranch.svelte';
   import { backend } from '../backends/current';
@@ -15,6 +16,7 @@
   import type { LessonView, RunLink } from '../wire';
   import { attempt } from '../actions/actions';
   import { open as openRun } from '../actions/branches';
+  import SharedSecrets from './SharedSecrets.svelte';
   import { codeIn, linkOf } from './sharing';
 
   let { open = $bindable() }: { open: boolean } = $props();
@@ -23,13 +25,27 @@
   let copied = $state(false);
   let busy = $state(false);
   let wrong = $state('');
+  /** The person has chosen to include the values of Secrets. */
+  let includes = $state(false);
+  /** The answer for that choice has not come yet. */
+  let isStale = $state(false);
+  /** A recording without the values is made in a branch of its own, which a viewer cannot have. */
+  const needsBranch = $derived(!!link?.secret_values && !access.may('branch'));
+
+  $effect(() => {
+    if (open) return;
+    link = undefined;
+    includes = false;
+  });
 
   $effect(() => {
     if (!open || !backend.isLive) return;
-    link = undefined;
-    copied = false;
-    wrong = '';
-    void attempt(api.link(), (sentence) => (wrong = sentence)).then((made) => (link = made));
+    let isWanted = true;
+    [copied, isStale, wrong] = [false, true, ''];
+    void attempt(api.link(includes), (sentence) => (wrong = sentence)).then((made) => {
+      if (isWanted) [link, isStale] = [made, false];
+    });
+    return () => (isWanted = false);
   });
 
   async function copy(): Promise<void> {
@@ -38,10 +54,11 @@
   }
 
   async function saveAsPage({ now_ns }: RunLink, lesson?: LessonView): Promise<void> {
+    const withSecrets = includes;
     const making = await attempt(import('../teaching/saved/making'), () => (wrong = t('app.failed')));
     open = !making;
     if (lesson) making?.saveLesson(lesson);
-    else making?.saveRun(currentBranch.id, (now_ns - store.horizonNs) / 60e9);
+    else making?.saveRun(currentBranch.id, (now_ns - store.horizonNs) / 60e9, withSecrets);
   }
 
   async function choose(files: FileList | null): Promise<void> {
@@ -72,21 +89,24 @@
       <dd class="mono">{clockText(link.now_ns)}</dd>
       <dt>{t('share.acts')}</dt>
       <dd>{link.inputs}</dd>
-      <dt>{t('share.digest')}</dt>
-      <dd class="mono" data-testid="share-digest">{link.digest}</dd>
+      {#if link.digest}
+        <dt>{t('share.digest')}</dt>
+        <dd class="mono" data-testid="share-digest">{link.digest}</dd>
+      {/if}
     </Facts>
+    {#if link.secret_values}<SharedSecrets count={link.secret_values} firstNs={link.first_secret_ns} bind:includes />{/if}
     <div class="toolbar">
       {#if link.code}
-        <input class="mono grow" readonly value={linkOf(location, link.code)} aria-label={t('share.link')} data-testid="share-link" onfocus={(event) => event.currentTarget.select()} />
-        <button class="button primary" onclick={copy}><Icon name={copied ? 'tick' : 'share'} size={1.1} /><span aria-live="polite">{t(copied ? 'share.copied' : 'share.copy')}</span></button>
+        <input class="mono grow" readonly value={isStale ? '' : linkOf(location, link.code)} aria-label={t('share.link')} data-testid="share-link" onfocus={(event) => event.currentTarget.select()} />
+        <button class="button primary" disabled={isStale} onclick={copy}><Icon name={copied ? 'tick' : 'share'} size={1.1} /><span aria-live="polite">{t(copied ? 'share.copied' : 'share.copy')}</span></button>
       {:else}
         <p class="leading-wide grow">{t('share.long', { count: link.inputs })}</p>
       {/if}
-      <a class="button" href={currentBranch.path('/api/run/file')} download onclick={saveLinked} data-testid="share-file">{t('share.file')}</a>
+      <a class="button" href={currentBranch.path(`/api/run/file${includes ? '?secrets=include' : ''}`)} download onclick={saveLinked} data-testid="share-file">{t('share.file')}</a>
     </div>
     <div class="toolbar">
-      <p class="muted leading-wide grow">{t('saved.hint')}</p>
-      <button class="button" data-testid="share-page" onclick={() => saveAsPage(link!)}><Icon name="save" size={1.1} />{t('saved.save')}</button>
+      <p class="muted leading-wide grow">{t(needsBranch ? 'sharing.needsBranch' : 'saved.hint')}</p>
+      <button class="button" disabled={needsBranch} data-testid="share-page" onclick={() => saveAsPage(link!)}><Icon name="save" size={1.1} />{t('saved.save')}</button>
       {#if teaching.playing}<button class="button" data-need="present" data-testid="share-lesson" onclick={() => saveAsPage(link!, teaching.playing?.lesson)}>{t('saved.wholeLesson')}</button>{/if}
     </div>
   {/if}

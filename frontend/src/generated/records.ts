@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 1e20cc7e76ee5a6336d71a6d7ca4f9ab98e4ad31bceb2bfa80a41b89d2d48e88
+// schema sha256 ddad21229655d583bcd840e20da4f3a424acce1625530d61607e6c033392b4a0
 
 export type Records = unknown;
 export type ServerFrame =
@@ -5568,8 +5568,16 @@ export interface RunLink {
   code: string;
   code_bytes: number;
   digest: string;
+  /**
+   * @default 0
+   */
+  first_secret_ns: number;
   inputs: number;
   now_ns: number;
+  /**
+   * @default 0
+   */
+  secret_values: number;
 }
 /**
  * GET /api/runs, and the answer to POST /api/runs: the latest run first.
@@ -5737,6 +5745,12 @@ export interface SilentBranches {
    * @default "silent"
    */
   type: "silent";
+}
+/**
+ * GET /api/run/outcome: whether the run ends differently without the values of its Secrets.
+ */
+export interface SharedOutcome {
+  outcome: "same" | "changed" | "unknown";
 }
 /**
  * POST /api/roster/show: replays an attempt from a browser for the projector. Answers with an `ExerciseReply`.

@@ -47,6 +47,7 @@ from orrery.server.web.api import (
     runs,
     scenes,
     schema,
+    sharing,
 )
 from orrery.server.web.api.forwarding import ask_run, branch_of
 from orrery.server.web.errors import add_error_answers
@@ -145,7 +146,7 @@ def create_api(
     rehearsals.add(api, manager, lessons)
     catalogue.add(api)
     checks.add(api, manager.run_bytes)
-    for area in (branches, general, prometheus, recording, runs, scenes, schema):
+    for area in (branches, general, prometheus, recording, runs, scenes, schema, sharing):
         area.add(api, manager)
     forwarding.add(api, manager)  # takes what the others leave
     app.include_router(api)

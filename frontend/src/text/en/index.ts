@@ -30,6 +30,7 @@ import { scenes } from './scenes';
 import { scheduling } from './scheduling';
 import type { sequence } from './sequence';
 import { services } from './services';
+import { sharing } from './sharing';
 import { shell } from './shell';
 import { stage } from './stage';
 import { stories } from './stories';
@@ -57,6 +58,7 @@ export const en = {
   ...scenes,
   ...scheduling,
   ...services,
+  ...sharing,
   ...shell,
   ...stage,
   ...stories,

@@ -22,7 +22,7 @@
     const [from, { paused }] = [currentBranch.id, store.pace];
     await api.control({ action: 'pause' });
     try {
-      await open(await (await serverFile(currentBranch.path('/api/run/file', from))).text());
+      await open(await (await serverFile(currentBranch.path('/api/run/file?secrets=include', from))).text());
     } finally {
       if (!paused && access.actsHere) await api.control({ action: 'play' });
     }

@@ -10,6 +10,7 @@ from orrery.server.branches.branch import Branch
 from orrery.server.branches.connection import RunCallFailed, RunLost
 from orrery.server.branches.run_manager import NotReady, RunManager
 from orrery.server.web.access.people import person_of
+from orrery.server.web.access.secret_values import check_secret_values
 from orrery.server.web.reading import as_json
 from orrery.server.web.routes import CHANGE, route_of
 
@@ -23,6 +24,7 @@ def add(api: APIRouter, manager: RunManager) -> None:
     @api.api_route("/{path:path}", methods=["GET", "POST"], include_in_schema=False)
     async def forward(path: str, request: Request, branch: str = "") -> Response:
         here = branch_of(manager, branch)
+        check_secret_values(request, here)
         if request.method == "POST" and route_of("POST", f"/api/{path}").scope is CHANGE:
             here.usage.note_use()
         body = await request.body()

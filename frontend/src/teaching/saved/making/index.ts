@@ -4,5 +4,6 @@ import { makeLessonFile } from './lesson';
 import { makeRunFile } from './run';
 import { saveFile } from './SavingDialog.svelte';
 
-export const saveRun = (branch: string, minutes: number): void => saveFile((making) => makeRunFile(branch, minutes, making));
+export const saveRun = (branch: string, minutes: number, withSecrets: boolean): void =>
+  saveFile((making) => makeRunFile(branch, minutes, withSecrets, making));
 export const saveLesson = (lesson: LessonView): void => saveFile((making) => makeLessonFile(lesson, making));

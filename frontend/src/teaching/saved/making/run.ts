@@ -1,5 +1,8 @@
 /** Makes the file of a run. */
+import { whenReady } from '../../../actions/branches';
 import type { ChapterText } from '../../../model/recording';
+import { access } from '../../../state/access.svelte';
+import { api } from '../../../state/api';
 import { localize, t } from '../../../text/index.svelte';
 import type { ChapterView, Mark, RecordingIndex } from '../../../wire';
 import { captionsIn, joined, stateAfter, trimmed } from '../recordings';
@@ -9,10 +12,29 @@ import { Draft, type Made, type Making } from './draft';
 /** Of the file's room, and of the time that the making takes. */
 const [RECORDING_ROOM, RECORDING_TIME] = [0.6, 0.15];
 
-export async function makeRunFile(branch: string, minutes: number, { signal, progress }: Making): Promise<Made> {
+export async function makeRunFile(branch: string, minutes: number, withSecrets: boolean, { signal, progress }: Making): Promise<Made> {
   const draft = await Draft.begin(signal, minutes);
-  // The run goes on meanwhile; the file ends where its document does.
-  const document = await draft.text('/run/file', branch);
+  const document = await draft.text(`/run/file${withSecrets ? '?secrets=include' : ''}`, branch);
+  if ((JSON.parse(document) as { digest: string }).digest) return fill(draft, branch, document, progress);
+  // Values of Secrets were left out. The branch's recording has them in many forms, so the file records a replay without them.
+  const copy = await api.open(document);
+  try {
+    await whenReady(copy);
+    return await fill(draft, copy.id, await draft.text('/run/file', copy.id), progress);
+  } finally {
+    await discard(copy.id).catch(() => undefined); // it may be gone already
+  }
+}
+
+/** Closes a branch. A person who has the list of earlier runs does not find it there either. */
+async function discard(branch: string): Promise<void> {
+  const run = access.may('present') ? (await api.runs()).runs.find((each) => each.branch === branch) : undefined;
+  await api.changeBranch(branch, 'close');
+  if (run) await api.changeRun(run.id, 'delete');
+}
+
+/** The run goes on meanwhile; the file ends where its document does. */
+async function fill(draft: Draft, branch: string, document: string, progress: Making['progress']): Promise<Made> {
   const { until_ns: untilNs, digest } = JSON.parse(document) as { until_ns: number; digest: string };
   if (!(await draft.add([['/run/file', 200, document]], draft.room / 4))) draft.count('document', 1, 1);
   await draft.copy('/faults', '/atlas');
