@@ -20,7 +20,7 @@ from orrery.machinery.encoding.protobuf_wire import part
 from orrery.machinery.resources import SECRETS
 from orrery.run.actions.client_streams import StreamListener
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS, ResponseHandler
-from orrery.run.documents import RunDocument, difference, document_of, read_run, to_text
+from orrery.run.documents import ReplayResult, RunDocument, difference, document_of, read_run, to_text
 from orrery.run.simulation import Simulation
 from orrery.runner.sharing.outcome import verdict_of
 from orrery.runner.sharing.public import BUILT_IN
@@ -94,7 +94,7 @@ def replayed(shared: SharedRun) -> dict[str, dict[str, str]]:
     document = read_run(to_text(shared.document))
     run = Simulation(document.seed, document.cluster(), epoch_s=document.epoch_s)
     run.kernel.inbox.replay(document.taken(), until_ns=document.until_ns + SECOND)
-    assert difference(document, run.kernel.trace.digest()) == ""
+    assert difference(document, ReplayResult.of(run.kernel)) == ""
     return {
         each.name: {key: base64.b64decode(value).decode() for key, value in each.document.get("data", {}).items()}
         for each in run.projections.objects.all_of(SECRETS) if each.namespace == "default"

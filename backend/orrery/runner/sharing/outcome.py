@@ -37,7 +37,7 @@ def verdict_of(original: str, shared: str, plugins: Iterable[tuple[str, str]] = 
 
 
 def _replay(document: RunDocument, outcomes: list[Outcome]) -> Iterator[int]:
-    run = Simulation(document.seed, document.cluster(), epoch_s=document.epoch_s)
+    run = Simulation(document.seed, document.cluster(), epoch_s=document.epoch_s, placements=document.to_restore())
     ExerciseRun(run)
     run.kernel.trace.hashing = False
     statuses: list[int | None] = []

@@ -17,6 +17,7 @@ from orrery.machinery.objects import dig
 from orrery.machinery.wire import StatusError
 from orrery.run.documents import InputDocument, RunDocument
 from orrery.run.facts.objects.secret_values import DATA_FIELDS, is_secrets_path
+from orrery.run.placements import Placements
 from orrery.runner.sharing.spellings import SEAM, Replacer
 
 MOST_NESTED = 8  # messages of etcd inside each other
@@ -57,9 +58,12 @@ def rewritten(document: RunDocument, replacer: Replacer, first: int) -> RunDocum
         if (item := inputs[at]) is not None and not _source_of(item):
             replacer.place = at
             inputs[at] = item.model_copy(update={"payload": _payload(item, replacer)})
+    replacer.place = len(inputs)
+    placements = Placements.model_validate(_fields(document.placements.model_dump(), replacer))
     replacer.place = -1
     config = document.config and {**document.config, "objects": _fields(document.config.get("objects", []), replacer)}
-    return document.model_copy(update={"inputs": tuple(filter(None, inputs)), "config": config})
+    changes = {"inputs": tuple(filter(None, inputs)), "config": config, "placements": placements}
+    return document.model_copy(update=changes)
 
 
 def _source_of(item: InputDocument) -> str:

@@ -6,6 +6,7 @@ what the cluster has generated stays, even if somebody typed it later, and the c
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from functools import cache
 from itertools import count
 from typing import Any, NamedTuple
 
@@ -49,24 +50,25 @@ def without_secrets(run: Simulation, document: RunDocument) -> SharedRun:
     used = {int(each) for text in texts for each in PLACEHOLDER_NUMBER.findall(text)}
     used |= {int(each) for entry in entries for each in PLACEHOLDER_NUMBER.findall(entry.value)}
 
-    def replace(wanted: Mapping[SecretEntry, int]) -> tuple[RunDocument, dict[str, int]]:
+    @cache
+    def replace(wanted: tuple[SecretEntry, ...]) -> tuple[RunDocument, dict[str, int]]:
         replacer = Replacer(_numbered(wanted, used), names)
         result = rewritten(document, replacer, first)
         return result, {value.strip(): place for value, place in replacer.found.items()}
 
-    found = replace(seen)[1]
+    found = replace(tuple(seen))[1]
     assigned = [value for text in texts for _, value in assignments_in(text) if not is_common(value, names)]
     for entry, place in [*seen.items()]:
         for part in _parts(entry, assigned, names, is_found=entry.value.strip() in found):
             if not is_public(part):
                 seen[part] = min(place, seen.get(part, place))
-    found, earliest = replace(seen)[1], dict[str, int]()
+    found, earliest = replace(tuple(seen))[1], dict[str, int]()
     for entry, place in seen.items():
         earliest[entry.value.strip()] = min(place, earliest.get(entry.value.strip(), place))
     supplied = {value for value, place in found.items() if place < earliest[value]}
     if not supplied:
         return SharedRun(document)
-    result, found = replace({entry: place for entry, place in seen.items() if entry.value.strip() in supplied})
+    result, found = replace(tuple(entry for entry in seen if entry.value.strip() in supplied))
     begin = min(found.values())
     result = result.model_copy(update={"digest": "", "until_steps": 0})  # its trace is another one
     return SharedRun(result, len(found), inputs[begin].time_ns if begin >= 0 else 0)

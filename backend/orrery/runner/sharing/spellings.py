@@ -21,7 +21,7 @@ MOST_NESTED = 3  # base64 inside base64
 _NEAR, _FAR = 200, 5_000  # characters before a common value that are searched for its key, and for the key's parent
 
 _IGNORED = "\"'\\"
-_ESCAPE = re.compile(r"""(?:\\+u([0-9a-fA-F]{4})|(?:\\+x|%)([0-9a-fA-F]{2})|\\+[nrt]|\\+([^\s"'\\])|[\s"'\\])""")
+_ESCAPE = re.compile(r"""\\++u([0-9a-fA-F]{4})|(?:\\++x|%)([0-9a-fA-F]{2})|\\++(?:[nrt]|([^\s"'])|)|[\s"']""")
 _BASE64 = re.compile(r"(?<!\\)[A-Za-z0-9+/]{8,}={0,2}")
 _PASSWORD = re.compile(r"(?i)pass(?:word|wd|phrase)?$|pwd?$")
 _KEY_BEFORE = re.compile(r"""([-\w.]+)[\\"']*(=|:\s*(?:[|>]-?\s+)?|\s+)[\\"']*$""")
@@ -30,7 +30,7 @@ _GIVEN_BEFORE = re.compile(r"""(?:\b(?:echo(?: -\w+)*|printf(?: ["']?%s(?:\\n)?[
 _GIVEN_AFTER = re.compile(r"""(?:\\n)?["']?\s*(?:[|>)]|$)|["']""")
 _IN_DATA = re.compile(
     r"""(?:\bdata|stringData)[\\"']*:\s*\{[^{}]*\Z|"""
-    r"""^([ \t]*)(?:data|stringData):[^\S\n]*(?:\n\1[ \t].*|\n[^\S\n]*)+\Z""", re.MULTILINE,
+    r"""^([ \t]*)(?:data|stringData):[^\S\n]*(?:\n\1[ \t].*|\n[^\S\n]*$)++\Z""", re.MULTILINE,
 )
 _LINE_END = re.compile(r"[^\S\n]*(?:\n|\Z)")
 _WORD_GOES_ON = re.compile(r"[\w-]|[./:]\w")
