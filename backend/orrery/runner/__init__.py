@@ -6,7 +6,8 @@
     live_run         a run with its pace, its audience, and its `batches` for pages
     frame_times      how often it makes a frame, and whether the machine keeps up
     run_clock        the real time that a run sees; tests and recordings hold it, and move it themselves
-    run_folder       the journal of actions, from which a run continues after a crash
+    run_folder       the files from which a run continues after a crash
+    journal          writes its actions there; `unsaved_actions` are those that a full disk has refused
     placement_file   where its Pods were placed, for later releases
     input_trial      replays a run that has crashed, with all of its inputs or with fewer
     recording_files  everything that the page was sent
