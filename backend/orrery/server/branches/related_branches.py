@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 
 from orrery.server.branches.branch import Branch
-from orrery.server.branches.run_links import RunLink, RunLinks
+from orrery.server.branches.run_links import BranchLink, RunLinks
 
 
 class RelatedBranches:
@@ -12,7 +12,7 @@ class RelatedBranches:
 
     def __init__(self, links: RunLinks, branches: Callable[[], Mapping[str, Branch]]) -> None:
         self._links, self._branches = links, branches
-        self._written: dict[str, RunLink] = {}  # by the id of an open run
+        self._written: dict[str, BranchLink] = {}  # by the id of an open run
 
     def save(self) -> None:
         """Writes the links that have changed. What a full disk refuses is written by a later call."""
@@ -36,9 +36,9 @@ class RelatedBranches:
         run, origin, exercise = branch.folder.id, branch.origin, branch.exercise
         if exercise.is_attempt or (origin.forked_ns is None and not branch.owner):
             return
-        known = self._written.get(run) or self._links.of(run) or RunLink()
+        known = self._written.get(run) or self._links.of(run) or BranchLink()
         parent = None if exercise.is_private else self._branches().get(origin.parent or "")
-        link = RunLink(
+        link = BranchLink(
             parent=known.parent or (parent.folder.id if parent is not None else ""), owner=known.owner or branch.owner,
             forked_ns=origin.forked_ns or known.forked_ns, is_closed=is_closed,
         )

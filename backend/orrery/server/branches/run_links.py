@@ -10,7 +10,7 @@ from orrery.runner.damage import read_copy, read_intact, write_twice
 LINK = "branch.json"
 
 
-class RunLink(Model):
+class BranchLink(Model):
     """`parent` is a run's id, or "" if there is none. `owner` is the participant who made the branch."""
 
     parent: str = ""
@@ -25,13 +25,13 @@ class RunLinks:
     def __init__(self, runs: Path) -> None:
         self._runs = runs
 
-    def of(self, run: str) -> RunLink | None:
+    def of(self, run: str) -> BranchLink | None:
         path = self._runs / run / LINK
         with suppress(OSError):
-            return read_intact(path, RunLink.model_validate_json) or read_copy(path, RunLink.model_validate_json)
+            return read_intact(path, BranchLink.model_validate_json) or read_copy(path, BranchLink.model_validate_json)
         return None
 
-    def write(self, run: str, link: RunLink) -> None:
+    def write(self, run: str, link: BranchLink) -> None:
         """Raises OSError."""
         write_twice(self._runs / run / LINK, link.model_dump_json().encode())
 

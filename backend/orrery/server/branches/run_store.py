@@ -40,7 +40,7 @@ from orrery.runner.run_header import LATER_FORMAT
 from orrery.runner.unsaved_actions import UnsavedActions
 from orrery.server.branches.branch import MAIN
 from orrery.server.branches.data_limit import can_be_rebuilt, file_sizes, last_use_s, removal_order, total_bytes
-from orrery.server.branches.run_links import RunLink, RunLinks
+from orrery.server.branches.run_links import BranchLink, RunLinks
 from orrery.server.branches.server_state import BranchState, ServerState
 from orrery.system.files import remove_file
 from orrery.system.locks import FolderLock, lock_folder
@@ -197,8 +197,8 @@ class RunStore:
         runs = {branch.id: branch.run for branch in state.branches}
         for branch in state.branches:
             parent = runs.get(branch.parent or "", "")
-            link = RunLink(parent=parent, forked_ns=branch.forked_ns or 0, owner=branch.owner)
-            if link != RunLink() and not self.is_attempt(branch.run) and self.links.of(branch.run) is None:
+            link = BranchLink(parent=parent, forked_ns=branch.forked_ns or 0, owner=branch.owner)
+            if link != BranchLink() and not self.is_attempt(branch.run) and self.links.of(branch.run) is None:
                 with suppress(OSError):
                     self.links.write(branch.run, link)
 
