@@ -96,6 +96,7 @@ export const SCOPES = {
   'POST /api/action/preview': 'read',
   'GET /api/run': 'read',
   'GET /api/run/file': 'read',
+  'GET /api/run/outcome': 'read',
   'POST /api/control': 'clock',
   'POST /api/try': 'clock',
   'POST /api/scene/next': 'clock',

@@ -128,7 +128,7 @@ ROUTES: Mapping[str, RouteRule] = {
     "GET /api/action/{number}": RouteRule(Need.ACT, READ, PICTURES, is_logged=False),
     "POST /api/action/line": RouteRule(Need.LOOK, READ, PICTURES, is_logged=False),
     "POST /api/action/preview": RouteRule(Need.LOOK, READ, PICTURES, is_logged=False),
-    **_all(Need.LOOK, READ, WHOLE_RUN, "GET", "/api/run /api/run/file"),
+    **_all(Need.LOOK, READ, WHOLE_RUN, "GET", "/api/run /api/run/file /api/run/outcome"),
     # Actions in a run; an exercise also refuses the shortcuts that it does not allow
     "POST /api/control": RouteRule(Need.ACT, CLOCK, OPEN),
     "POST /api/try": RouteRule(Need.ACT, CLOCK, PICTURES),
