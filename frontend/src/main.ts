@@ -6,6 +6,7 @@ import './style/base.css';
 import './parts/parts.css';
 import './style/layout.css';
 import './style/phone.css';
+import './app/access/watchData';
 import { mount } from 'svelte';
 import App from './app/App.svelte';
 import { file } from './backends/current';

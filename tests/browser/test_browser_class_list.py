@@ -66,6 +66,7 @@ def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(
         desk.get_by_test_id("class-yes").click()
         expect(phone.get_by_test_id("exam-ended")).to_be_visible()
         phone.get_by_test_id("sign-out").click()
+        phone.get_by_test_id("sign-out-yes").click()
         expect(phone.get_by_test_id("enter-code")).to_be_visible()
         expect(desk.get_by_test_id("exams")).to_contain_text("0071 김하나")
         with desk.expect_download() as saved:

@@ -39,6 +39,8 @@ class Access {
   joining = $state(false);
   /** The dialog that asks for a student's code is open. */
   enteringCode = $state(false);
+  /** The dialog that signs a student out is open. */
+  signingOut = $state(false);
   private chosenAddress = $state.raw(keptValue(CHOSEN_ADDRESS));
   private retry: ReturnType<typeof setTimeout> | undefined;
 

@@ -96,11 +96,12 @@ class StudentExercises(ExerciseService):
                     self.branches.drop(attempt)
 
         @api.get("/attempts")
-        async def attempts() -> dict[str, str]:
-            """For each exercise whose attempt has a branch: a text that changes with every action and goal."""
+        async def attempts(resting: bool = False) -> dict[str, str]:
+            """For each exercise whose attempt has a branch: a text that changes with every action and goal. `resting`
+            adds the attempts without a branch."""
             return {
                 each.key.exercise: f"{each.folder.id} {(each.folder.path / 'inputs').stat().st_size} {each.progress!r}"
-                for each in self.branches.playing(self._student)
+                for each in (self.attempts.of if resting else self.branches.playing)(self._student)
             }
 
         @api.get("/report")

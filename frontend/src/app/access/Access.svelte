@@ -1,6 +1,6 @@
 <!-- Roles of a class: sends or follows the presenter's view, and shows the QR code. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { attempt } from '../../actions/actions';
   import { currentPlace } from '../../actions/place';
@@ -9,9 +9,12 @@
   import { t } from '../../text/index.svelte';
   import type { PresenterView } from '../../wire';
   import { access, NEEDS } from '../../state/access.svelte';
+  import { answerOtherTabs } from './browserWork';
   import { follow, viewHere, ViewSender } from './following';
   import Invitation from './Invitation.svelte';
   import JoinDialog from './JoinDialog.svelte';
+  import SignOutDialog from './SignOutDialog.svelte';
+  import { signIn } from './signIn.svelte';
 
   const QUIET_KEYS = ['Tab', 'Shift', 'Control', 'Alt', 'Meta', 'Escape'];
   const sender = new ViewSender();
@@ -21,12 +24,26 @@
   /** The presenter's view can arrive before the step that it names. */
   const hasPresentersStep = $derived(store.stories.some(({ id, steps }) => id === store.presented?.story && steps.length > store.presented.story_step));
   let isFirst = true;
+  let wasLost = false;
   let isPostponed = false;
   /** Counts the dialogs after which the page catches up with the presenter. */
   let closed = $state(0);
 
   $effect(() => {
     document.documentElement.dataset['denied'] = NEEDS.filter((need) => !access.may(need)).join(' ');
+  });
+  onMount(answerOtherTabs);
+  $effect(() => {
+    const { student_id } = access.view;
+    if (student_id) untrack(() => signIn.admit(student_id));
+  });
+  // The server closes the connections of a student whose code it has replaced.
+  $effect(() => {
+    if (store.connection === 'lost') wasLost = true;
+    else if (wasLost && store.connection === 'open') {
+      wasLost = false;
+      if (untrack(() => access.view.student_id)) access.load().catch(() => undefined); // asked again on the next connection
+    }
   });
   $effect(() => {
     if (presents) sender.show(viewHere());
@@ -64,7 +81,8 @@
 <svelte:window onstorage={() => access.recallAddress()} onpointerdowncapture={lookAround} onclickcapture={lookAround} onkeydowncapture={lookAround} onclosecapture={() => isPostponed && closed++} />
 
 <JoinDialog />
-{#if access.enteringCode}{#await import('./CodeDialog.svelte') then { default: CodeDialog }}<CodeDialog />{/await}{/if}
+{#if access.enteringCode || signIn.isLocked}{#await import('./CodeDialog.svelte') then { default: CodeDialog }}<CodeDialog />{/await}
+{:else if access.signingOut}<SignOutDialog />{/if}
 {#if presents}
   <Dialog bind:open={access.inviting} title={t('access.invite')} width={40} testid="invitation">
     {#if access.inviting}<Invitation />{/if}

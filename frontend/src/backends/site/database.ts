@@ -15,5 +15,8 @@ export const ended = (transaction: IDBTransaction) =>
 export function openDatabase(name: string, stores: string[]): Promise<IDBDatabase> {
   const request = indexedDB.open(name, 1);
   request.onupgradeneeded = () => stores.forEach((store) => request.result.createObjectStore(store));
-  return result(request);
+  return result(request).then((database) => {
+    database.onversionchange = () => database.close(); // so that signing out can delete it
+    return database;
+  });
 }

@@ -38,6 +38,24 @@ export const access = {
   'class.code': 'Code',
   'class.signIn': 'Sign in',
   'class.signOut': 'Sign out',
+  'class.signOutWhat':
+    'Your exercises and exams stay on the server. Everything else of yours is removed from this browser, in all its tabs.',
+  'class.sending': 'Sending your latest work…',
+  'class.notSent':
+    'Your latest actions have not reached the server. Send them again or save them below; otherwise signing out discards them.',
+  'class.sendAgain': 'Send again',
+  'class.signOutAnyway': 'Sign out anyway',
+  'class.notSignedOut':
+    'The server is not responding, so you are still signed in and nothing was removed. Try again when it is back.',
+  'class.saveFirst': 'This work exists only in this browser. Save whatever you want to keep:',
+  'class.save.attempts': 'Exercises',
+  'class.save.progress': 'Course progress',
+  'class.save.texts': 'Drafts and commands',
+  'class.save.branch': 'Branch “{name}”',
+  'class.signedOut':
+    'You were signed out, possibly because your lecturer gave you a new code. Enter your current code to continue. Another student’s code removes the work in this browser.',
+  'class.leftBehind': 'This browser has the work of a student who is no longer signed in. Remove it to continue.',
+  'class.removeWork': 'Remove the work',
   'class.you': 'Signed in: {name}',
   'class.list': 'Class list',
   'class.listHow':

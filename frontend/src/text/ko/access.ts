@@ -33,6 +33,23 @@ export const access = {
   'class.code': '코드',
   'class.signIn': '로그인',
   'class.signOut': '로그아웃',
+  'class.signOutWhat': '실습과 시험은 서버에 남습니다. 그 밖의 내 데이터는 이 브라우저의 모든 탭에서 삭제됩니다.',
+  'class.sending': '마지막 작업을 보내는 중…',
+  'class.notSent':
+    '마지막 작업이 서버에 전달되지 않았습니다. 다시 보내거나 아래에서 저장하세요. 그대로 로그아웃하면 사라집니다.',
+  'class.sendAgain': '다시 보내기',
+  'class.signOutAnyway': '그래도 로그아웃',
+  'class.notSignedOut':
+    '서버가 응답하지 않아 로그아웃하지 못했고, 아무것도 삭제하지 않았습니다. 서버에 연결되면 다시 시도하세요.',
+  'class.saveFirst': '다음 작업은 이 브라우저에만 있습니다. 필요한 것은 저장하세요.',
+  'class.save.attempts': '실습',
+  'class.save.progress': '코스 진도',
+  'class.save.texts': '초안과 명령',
+  'class.save.branch': '“{name}” 브랜치',
+  'class.signedOut':
+    '로그아웃되었습니다. 강사가 코드를 새로 발급했을 수 있습니다. 계속하려면 현재 코드를 입력하세요. 다른 학생의 코드를 입력하면 이 브라우저의 작업은 삭제됩니다.',
+  'class.leftBehind': '로그아웃된 학생의 작업이 이 브라우저에 남아 있습니다. 계속하려면 삭제하세요.',
+  'class.removeWork': '작업 삭제',
   'class.you': '로그인됨: {name}',
   'class.list': '수강생 명단',
   'class.listHow': '학번과 이름이 있는 CSV 파일을 불러오세요. 학생마다 개인 코드가 발급되고, 투표와 시험 응시는 코드당 한 번만 할 수 있습니다.',

@@ -1,8 +1,9 @@
 /** In a class with `--in-browser` the page has two servers: the class's, and one in its worker for the student's own
  * clusters. This sends each request to the right one, and moves runs to where the student wants them. */
 import { type Backend, posting, scopeOf, type Sent, server } from '../../backend';
+import { storedStudent } from '../../../model/browserData';
 import type { PageSocket } from '../../../model/socket';
-import type { AccessView, BrowserBranch, BrowserTask, ExerciseRequest } from '../../../wire';
+import type { AccessView, BranchView, BrowserBranch, BrowserTask, ExerciseRequest, HandInReply } from '../../../wire';
 import { SiteLink } from '../link.svelte';
 import { isWeak, noteWeak, takeCrash, watchWorker } from './device';
 import { keep, kept } from './kept';
@@ -37,7 +38,7 @@ export class ClassLink implements Backend {
   /** The server in the worker; it starts now if it does not run. */
   start(): SiteLink {
     if (this.own && !this.own.hasEnded) return this.own;
-    this.own = new SiteLink(this.files, { student: person().then(({ person }) => person) });
+    this.own = new SiteLink(this.files, { student: person().then(ownerOfClusters) });
     this.own.wake();
     // A student who has asked for the browser, or for a branch that only it has, may wait longer.
     watchWorker(this.own, () => !this.usesServer && kept().usesServer === undefined && this.giveUp('slow'));
@@ -68,6 +69,38 @@ export class ClassLink implements Backend {
 
   socket(address: string, branch: string): PageSocket {
     return this.runsHere(branch) ? this.current().socket(address, false) : server.socket(address, branch);
+  }
+
+  /** The clusters that this browser keeps, even if its worker does not run. */
+  get branches(): readonly BranchView[] {
+    return kept().branches ?? [];
+  }
+
+  /** Whether this browser has run a cluster for the student, so that it may hold attempts. */
+  get wasUsed(): boolean {
+    return kept().branches !== undefined;
+  }
+
+  /** Sends every attempt, including those of an earlier visit. Rejects if the server does not have them all. */
+  async sendAll(): Promise<void> {
+    if (!this.wasUsed) return;
+    await this.ownText('/healthz', {});
+    await this.reporter.send(true);
+  }
+
+  /** The attempts in this browser as a hand-in, which needs no server. */
+  async handIn(name: string): Promise<string> {
+    return (JSON.parse(await this.ownText('/api/exercises/hand-in', posting({ name }))) as HandInReply).text;
+  }
+
+  runFile(branch: string): Promise<string> {
+    return this.ownText(`/api/run/file?branch=${encodeURIComponent(branch)}`, {});
+  }
+
+  private async ownText(address: string, request: Sent): Promise<string> {
+    const answer = await this.start().fetch(address, request);
+    if (!answer.ok) throw new Error(((await answer.json()) as { error: { message: string } }).error.message);
+    return answer.text();
   }
 
   /** By its id (`orrery.site.browser.student`). */
@@ -113,6 +146,14 @@ export class ClassLink implements Backend {
     const { text } = (await answer.json()) as BrowserBranch;
     return text ? this.start().fetch('/api/open', posting({ text })) : null;
   }
+}
+
+/** A student who was signed out by the server keeps their clusters until they are back or remove them. */
+function ownerOfClusters({ person, student_id }: AccessView): string {
+  const earlier = kept().student;
+  if (earlier && !student_id && storedStudent()) return earlier;
+  if (earlier !== person) keep({ student: person, branches: undefined });
+  return person;
 }
 
 async function person(): Promise<AccessView> {

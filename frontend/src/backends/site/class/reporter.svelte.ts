@@ -23,9 +23,9 @@ export class Reporter {
     private readonly isLive: () => boolean,
   ) {}
 
-  /** Sends what has changed. Rejects if the server does not have it all. */
-  send(): Promise<void> {
-    return this.inTurn(async () => ((await this.sendChanges()).length > 0 ? this.refuse() : undefined));
+  /** Sends what has changed. Rejects if the server does not have it all. `resting`: also of the attempts that no longer run. */
+  send(resting = false): Promise<void> {
+    return this.inTurn(async () => ((await this.sendChanges('', resting)).length > 0 ? this.refuse() : undefined));
   }
 
   /** `open` brings the attempt into the worker. */
@@ -61,8 +61,8 @@ export class Reporter {
   }
 
   /** Returns the exercises whose reports have not arrived. `also`: one that is sent even if only its clock has changed. */
-  private async sendChanges(also = ''): Promise<string[]> {
-    const versions = this.isLive() ? await this.fromWorker<Record<string, string>>('/api/own/attempts') : {};
+  private async sendChanges(also = '', resting = false): Promise<string[]> {
+    const versions = this.isLive() ? await this.fromWorker<Record<string, string>>(`/api/own/attempts${resting ? '?resting=true' : ''}`) : {};
     const unsent: string[] = [];
     for (const [exercise, version] of Object.entries(versions)) {
       const sent = this.sent.get(exercise);
