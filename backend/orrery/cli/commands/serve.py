@@ -89,8 +89,8 @@ FILE_DESCRIPTORS = 16_384  # the usual 1,024 are too few for a class with its pa
 @data_option
 @click.option("--no-data", is_flag=True, help="Keep nothing: runs are deleted when the server stops.")
 @click.option("--data-limit", type=ByteSize(), default="4Gi", show_default=True,
-              help="The disk space limit for runs. When it is exceeded, the oldest runs are deleted, except those you "
-              "renamed.")
+              help="The disk space limit for runs. When it is exceeded, the oldest recordings that can be rebuilt are "
+              "removed. No run is deleted.")
 @click.option("--checkpoint-memory", type=ByteSize(), metavar="SIZE",
               help="The memory limit for checkpoints, which let branches start instantly from earlier moments.  "
               "[default: 1Gi, at most a quarter of total memory]")
