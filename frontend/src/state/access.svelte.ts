@@ -67,13 +67,14 @@ class Access {
   }
 
   get follows(): boolean {
-    return this.view.is_class && this.view.role !== 'presenter' && this.following;
+    return this.view.is_class && this.view.role !== 'presenter' && this.following && !store.inExam;
   }
 
   may(need: Need | undefined): boolean {
     if (!backend.isLive) return need === undefined || need === 'why' || need === 'pictures';
     if (need === 'server') return true;
     if (need === 'act') return this.actsHere;
+    if (store.inExam) return need === undefined;
     if (need === 'branch') return this.view.role !== 'viewer';
     if (need === 'why' || need === 'pictures') return exercise.allows(need) || !this.isOwnHere;
     if (need === 'faults' || need === 'repair' || need === 'images') return this.actsHere && exercise.allows(need);
