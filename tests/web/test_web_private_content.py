@@ -7,6 +7,7 @@ from class_in_process import EXAM, ClassInProcess, Device
 
 from orrery.server.classroom.lesson_service import LessonService
 from orrery.server.classroom.preparing import Preparer
+from orrery.server.web.viewers import Viewers
 from orrery.teaching.lessons.library import built_in
 from orrery.teaching.lessons.reading import read
 
@@ -87,6 +88,15 @@ def test_a_closed_exams_task_gets_the_same_answer_as_one_that_does_not_exist(tmp
     for exam in (room.exam, ""):
         real, other = (student.do("exercise", action=action, exercise=one, exam=exam) for one in ("hidden-task", "zz9"))
         assert real.status_code == 422 and real.text.replace("hidden-task", "zz9") == other.text
+
+
+def test_the_class_does_not_follow_the_presenter_into_a_private_task(tmp_path, monkeypatch):
+    shown = []
+    monkeypatch.setattr(Viewers, "present", lambda _, view: shown.append(view.route))
+    room = ClassInProcess(tmp_path, OWN_EXAM, opens_exam=False)
+    for task in ("hidden-task", "blocked-drain"):
+        room.presenter.do("access/view", branch="main", route=f"/exercise/{task}", t_ns=None).raise_for_status()
+    assert shown == ["/exercises", "/exercise/blocked-drain"]
 
 
 def test_the_lecturer_is_told_that_built_in_tasks_have_public_solutions(tmp_path):

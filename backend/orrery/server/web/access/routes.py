@@ -11,6 +11,7 @@ from orrery.records.time import BranchView
 from orrery.runner.contents import returns
 from orrery.runner.refusals import NO_CLASS, Refusal
 from orrery.server.branches.run_manager import RunManager
+from orrery.server.classroom.students.presenting import view_for_class
 from orrery.server.web.access.branch_limits import check_branch_limit, close_branches_of, hand_over
 from orrery.server.web.access.guard import REFUSALS, Guard, address_of, give_token, token_of
 from orrery.server.web.access.hosts import host_in
@@ -111,14 +112,14 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
         return await hand_over(manager, made, person)
 
     @api.post("/access/view")
-    async def show(asked: PresenterView) -> None:
-        """Tells all pages what the presenter is looking at.
+    async def show(asked: PresenterView, request: Request) -> None:
+        """Tells all pages what the presenter is looking at, unless that is a private task.
 
         404: The server was not started with `--class`.
         """
         if not people.is_class:
             raise Refusal(404, NO_CLASS)
-        viewers.present(asked)
+        viewers.present(await view_for_class(asked, manager, request.app.state.exercises))
 
     def view(request: Request, person: Person) -> AccessView:
         offered, advice = addresses_for_others(request, person)
