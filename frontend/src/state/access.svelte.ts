@@ -42,6 +42,7 @@ class Access {
   /** The dialog that signs a student out is open. */
   signingOut = $state(false);
   private chosenAddress = $state.raw(keptValue(CHOSEN_ADDRESS));
+  private wasLost = false;
   private retry: ReturnType<typeof setTimeout> | undefined;
 
   /** The address to show the class: the presenter's choice while the server has it, or else the server's best guess. */
@@ -131,6 +132,12 @@ class Access {
       clearTimeout(this.retry);
       if (!this.isKnown) this.retry = setTimeout(() => void this.load().catch(() => undefined), RETRY_MS);
     }
+  }
+
+  /** Reads a student's role when the connection is back: the server closes it when it replaces their code. */
+  noteConnection(isLost: boolean): void {
+    if (this.wasLost && !isLost && this.view.student_id) this.load().catch(() => undefined); // asked again on the next connection
+    this.wasLost = isLost;
   }
 
   async leave(): Promise<void> {

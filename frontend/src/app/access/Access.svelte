@@ -24,7 +24,6 @@
   /** The presenter's view can arrive before the step that it names. */
   const hasPresentersStep = $derived(store.stories.some(({ id, steps }) => id === store.presented?.story && steps.length > store.presented.story_step));
   let isFirst = true;
-  let wasLost = false;
   let isPostponed = false;
   /** Counts the dialogs after which the page catches up with the presenter. */
   let closed = $state(0);
@@ -37,14 +36,7 @@
     const { student_id } = access.view;
     if (student_id) untrack(() => signIn.admit(student_id));
   });
-  // The server closes the connections of a student whose code it has replaced.
-  $effect(() => {
-    if (store.connection === 'lost') wasLost = true;
-    else if (wasLost && store.connection === 'open') {
-      wasLost = false;
-      if (untrack(() => access.view.student_id)) access.load().catch(() => undefined); // asked again on the next connection
-    }
-  });
+  $effect(() => void (store.connection !== 'connecting' && access.noteConnection(store.connection === 'lost')));
   $effect(() => {
     if (presents) sender.show(viewHere());
   });

@@ -33,7 +33,7 @@
 
   function takeOwn(branches: readonly BranchView[]): void {
     store.follow(branches, true);
-    keep({ student: access.view.person, branches: branches.map((each) => ({ ...each, state: each.state === 'failed' ? each.state : 'stored' })) });
+    keep({ branches: branches.map((each) => ({ ...each, state: each.state === 'failed' ? each.state : 'stored' })) });
     if (isHere && !exercise.moving && !branches.some(({ id }) => id === currentBranch.id)) leave();
   }
 
@@ -55,6 +55,7 @@
     const timer = setInterval(report, REPORT_MS);
     return () => clearInterval(timer);
   });
+  $effect(() => void (isHere && access.noteConnection(isServerLost)));
   $effect(() => void (isHere && progress && untrack(report)));
   $effect(() => (isHere ? untrack(() => listen(() => server.socket('/ws', 'main'), (frame) => store.take(frame), (isLost) => (isServerLost = isLost))) : undefined));
   $effect(() => (own && phase === 'live' ? untrack(() => listen(() => own.socket('/ws', false), (frame) => frame.type === 'branches' && takeOwn(frame.branches))) : undefined));
