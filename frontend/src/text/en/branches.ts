@@ -84,7 +84,8 @@ export const branches = {
   'runs.sure': 'Delete permanently',
   'runs.none': 'There are no runs yet.',
   'runs.disk': '{used} of {most} used. Above the limit, only recordings that can be rebuilt are removed.',
-  'runs.full': '{used} used, which is more than the limit of {most}. To make room, delete runs that you no longer need.',
+  'runs.full':
+    '{used} used, which is more than the limit of {most}. To make room, delete runs that you no longer need.',
   'runs.clients':
     'A real client, such as kubectl, used the main branch in the last few minutes. That client will be connected to the new run.',
 
