@@ -194,6 +194,13 @@ def test_the_requests_of_real_clients_lose_their_values() -> None:
     }
 
 
+def test_a_password_inside_a_value_is_left_out_where_it_is_typed_later() -> None:
+    person = booted(Person)
+    person.apply(secret("db", stringData={"url": "mysql://app:swordfish@db", "conf": "a: 1\npassword: halibut\n"}))
+    person.type("echo mysql -pswordfish; echo redis-cli -a halibut")
+    assert_left_out(person, "swordfish", "halibut")
+
+
 def test_values_that_never_reached_the_cluster_are_left_out() -> None:
     person = booted(Person)
     person.type(

@@ -6,7 +6,7 @@ from typing import Literal
 
 from orrery.kernel import SECOND
 from orrery.machinery.objects import controller_of, dig
-from orrery.machinery.resources import EVENTS, PODS
+from orrery.machinery.resources import CONFIGMAPS, EVENTS, PODS, SECRETS
 from orrery.run.documents import RunDocument
 from orrery.run.facts.objects.stored import top_owner
 from orrery.run.simulation import Simulation
@@ -68,4 +68,5 @@ def _states(run: Simulation) -> Iterator[tuple[object, ...]]:
             health = tuple((one.get("ready"), bool(one.get("restartCount"))) for one in containers)
             yield each.namespace, name, dig(each.document, "status", "phase"), health
         elif each.resource is not EVENTS and controller_of(each.document) is None:
-            yield each.namespace, name, each.resource.kind
+            keys = sorted(each.document.get("data") or ()) if each.resource in (CONFIGMAPS, SECRETS) else ()
+            yield each.namespace, name, each.resource.kind, dig(each.document, "metadata", "generation"), *keys

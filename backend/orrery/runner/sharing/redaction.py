@@ -59,9 +59,10 @@ def without_secrets(run: Simulation, document: RunDocument) -> SharedRun:
     found = replace(tuple(seen))[1]
     assigned = [value for text in texts for _, value in assignments_in(text) if not is_common(value, names)]
     for entry, place in [*seen.items()]:
-        for part in _parts(entry, assigned, names, is_found=entry.value.strip() in found):
+        is_found = found.get(entry.value.strip(), place) < place
+        for part in _parts(entry, assigned, names, is_found=is_found):
             if not is_public(part):
-                seen[part] = min(place, seen.get(part, place))
+                seen.setdefault(part, len(inputs) if is_found else place)  # a supplied value's parts are supplied too
     found, earliest = replace(tuple(seen))[1], dict[str, int]()
     for entry, place in seen.items():
         earliest[entry.value.strip()] = min(place, earliest.get(entry.value.strip(), place))
