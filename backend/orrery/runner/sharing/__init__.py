@@ -1,4 +1,4 @@
-"""Leaves the values of Secrets out of a run that is shared (docs/teaching/export.md describes the rule).
+"""Leaves the values of Secrets out of a run that is shared (docs/reference/shared-secrets.md describes the rule).
 
     redaction   which values a person supplied, and the run's document without them: begin here
     written     finds the values that inputs spell out, even if the cluster never got them
