@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from orrery.cli.application import run as orrery
-from orrery.server.branches.run_links import RunLink, RunLinks
+from orrery.server.branches.run_links import BranchLink, RunLinks
 from orrery.server.classroom.hand_in_key import own_key
 from orrery.system.locks import lock_folder
 
@@ -61,7 +61,7 @@ def test_the_list_counts_what_a_class_has_and_changes_nothing(data, capsys):
 
 
 def test_everything_of_a_class_is_deleted(data, capsys, monkeypatch):
-    RunLinks(data / "runs").write(BRANCH, RunLink(owner=STUDENT))
+    RunLinks(data / "runs").write(BRANCH, BranchLink(owner=STUDENT))
     before = files(data)
     monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
     assert delete(data) == 0
@@ -74,7 +74,7 @@ def test_everything_of_a_class_is_deleted(data, capsys, monkeypatch):
 def test_other_classes_and_the_presenter_keep_their_work_and_the_copy_of_their_exam(data):
     add_class(data, "p1-other")
     copy_work(data, "p1-other", "a" * 16)
-    RunLinks(data / "runs").write(BRANCH, RunLink(owner="p1-other"))
+    RunLinks(data / "runs").write(BRANCH, BranchLink(owner="p1-other"))
     copy_work(data, "", "b" * 16)
     before = files(data)
     assert delete(data, CLASS, "--yes") == 0
