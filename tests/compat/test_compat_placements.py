@@ -16,7 +16,7 @@ from orrery.kernel import SECOND
 from orrery.kernel.choices import Choice
 from orrery.machinery.resources import PODS
 from orrery.run.documents import ReplayResult, difference, document_of, read_run, to_text
-from orrery.run.placements import Placements
+from orrery.run.placements import RunPlacements
 from orrery.run.simulation import Simulation
 from orrery.runner.live_run import boot
 from orrery.runner.run_folder import RunFolder
@@ -72,7 +72,7 @@ def stored(first, monkeypatch):
 
 
 def test_a_file_without_placements_gets_other_nodes_and_says_so(first, stored):
-    run = replayed(stored.model_copy(update={"placements": Placements()}))
+    run = replayed(stored.model_copy(update={"placements": RunPlacements()}))
     assert nodes(run) != nodes(first)
     assert "does not record where its Pods were placed" in difference(stored, ReplayResult.of(run.kernel))
 
@@ -100,7 +100,7 @@ def test_a_release_that_decides_the_same_keeps_the_digest(first):
 
 
 def test_the_release_that_saved_a_run_ignores_edited_placements(first):
-    edited = Placements(made=tuple(each._replace(value="worker-5") for each in first.kernel.choices.made))
+    edited = RunPlacements(made=tuple(each._replace(value="worker-5") for each in first.kernel.choices.made))
     assert replayed(saved_by(first, placements=edited)).kernel.trace.digest() == first.kernel.trace.digest()
 
 
@@ -108,7 +108,7 @@ def test_the_release_that_saved_a_run_ignores_edited_placements(first):
 def test_a_node_that_the_filters_refuse_is_not_restored_and_is_named(stored, node):
     made = stored.placements.made
     made = tuple(each._replace(value=node) if each.family == "default/hello" else each for each in made)
-    run = replayed(stored.model_copy(update={"placements": Placements(made=made)}))
+    run = replayed(stored.model_copy(update={"placements": RunPlacements(made=made)}))
     hello = [each for each in decisions(run) if each.pod == "default/hello"][-1]
     assert hello.recorded == node and hello.selected.startswith("worker-") and hello.selected != node
     sentence = difference(stored, ReplayResult.of(run.kernel))
@@ -119,7 +119,7 @@ def test_a_node_that_the_filters_refuse_is_not_restored_and_is_named(stored, nod
 @pytest.mark.parametrize("is_fork", [False, True])
 def test_the_scheduler_decides_freely_after_the_recorded_end_or_a_fork(stored, is_fork):
     late = Choice("default/late", "cp-1", stored.until_ns // SECOND)
-    stored = stored.model_copy(update={"placements": Placements(made=(*stored.placements.made, late))})
+    stored = stored.model_copy(update={"placements": RunPlacements(made=(*stored.placements.made, late))})
     if is_fork:
         stored = saved_by(replayed(stored)).until(stored.until_ns - 2 * SECOND)
     run = replayed(stored)

@@ -25,7 +25,7 @@ from orrery.kernel.choices import Choice
 from orrery.machinery.encoding.documents import DocumentError, read_json
 from orrery.machinery.objects import dig
 from orrery.records.base import Model
-from orrery.run.placements import Placements, restoring_result
+from orrery.run.placements import RunPlacements, restoring_result
 from orrery.run.release import release
 from orrery.scheduler.custom.loading import missing
 
@@ -60,7 +60,7 @@ class RunDocument(Model):
     until_ns: int = Field(ge=0, lt=2**63)
     until_steps: int = Field(ge=0, lt=2**63)
     digest: str = ""
-    placements: Placements = Placements()
+    placements: RunPlacements = RunPlacements()
 
     def cluster(self) -> ClusterConfig:
         """The run's validated cluster configuration, or the default one. Raises RunError."""
@@ -92,7 +92,7 @@ class RunDocument(Model):
         inputs = tuple(each for each in self.inputs if each.time_ns <= t_ns)
         return self.model_copy(update={"inputs": inputs, "until_ns": t_ns, "until_steps": 0, "digest": ""})
 
-    def to_restore(self) -> Placements:
+    def to_restore(self) -> RunPlacements:
         """Returns the placements that a replay in this release follows."""
         return self.placements.to_restore(self.until_ns, is_other_release=self.version != release())
 
@@ -161,7 +161,7 @@ def document_of(kernel: Kernel, config: ClusterConfig, name: str = "") -> RunDoc
     )
     return new_run(kernel.seed, config, kernel.epoch_s, name).model_copy(update={
         "inputs": inputs, "until_ns": kernel.now_ns, "until_steps": kernel.steps, "digest": kernel.trace.digest(),
-        "placements": Placements.of(kernel),
+        "placements": RunPlacements.of(kernel),
     })
 
 

@@ -11,7 +11,7 @@ from orrery.records.base import Model
 LONGEST_NAME = 130  # in a sentence
 
 
-class Placements(Model):
+class RunPlacements(Model):
     """`made`: the scheduler's placements in this run, for other releases to restore. `restored`: those of another
     release that the run itself has followed up to `restored_until_ns`; an exact replay needs them again."""
 
@@ -20,18 +20,18 @@ class Placements(Model):
     restored_until_ns: int = Field(0, ge=0, lt=2**63)
 
     @staticmethod
-    def of(kernel: Kernel) -> Placements:
+    def of(kernel: Kernel) -> RunPlacements:
         """Returns the placements of a run so far."""
         choices = kernel.choices
-        return Placements.model_construct(
+        return RunPlacements.model_construct(
             made=tuple(choices.made), restored=choices.recorded, restored_until_ns=choices.until_ns
         )
 
-    def to_restore(self, until_ns: int, *, is_other_release: bool) -> Placements:
+    def to_restore(self, until_ns: int, *, is_other_release: bool) -> RunPlacements:
         """Returns what a replay up to an instant follows. After that instant, the scheduler decides freely."""
         if is_other_release:
-            return Placements(restored=self.made, restored_until_ns=until_ns)
-        return Placements(restored=self.restored, restored_until_ns=min(self.restored_until_ns, until_ns))
+            return RunPlacements(restored=self.made, restored_until_ns=until_ns)
+        return RunPlacements(restored=self.restored, restored_until_ns=min(self.restored_until_ns, until_ns))
 
 
 def restoring_result(recorded: int, missed: Sequence[Choice]) -> str:

@@ -20,7 +20,7 @@ from orrery.run.actions.workers import Workers
 from orrery.run.events.history import EventHistory
 from orrery.run.generated.index import GeneratedIndex
 from orrery.run.generated.references import References
-from orrery.run.placements import Placements
+from orrery.run.placements import RunPlacements
 from orrery.run.projections import Projections
 from orrery.run.record_store import RecordStore
 from orrery.run.trials.actions import TrialActions
@@ -35,7 +35,7 @@ class Simulation:
 
     def __init__(
         self, seed: int, config: ClusterConfig, *, epoch_s: int = DEFAULT_EPOCH_S,
-        on_line: Callable[[bytes], object] | None = None, placements: Placements | None = None,
+        on_line: Callable[[bytes], object] | None = None, placements: RunPlacements | None = None,
     ) -> None:
         self.seed = seed
         self.config = config

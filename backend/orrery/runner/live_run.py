@@ -23,7 +23,7 @@ from orrery.run.menus.clicks import Clicks
 from orrery.run.narration.sequence import Sequences
 from orrery.run.pace.controller import PaceController
 from orrery.run.pace.patience import Patience
-from orrery.run.placements import Placements
+from orrery.run.placements import RunPlacements
 from orrery.run.record_store import WHOLE_BATCH_NS
 from orrery.run.simulation import Simulation
 from orrery.runner.batches import BatchSender
@@ -103,7 +103,7 @@ class LiveRun(Simulation):
 
     def __init__(
         self, seed: int, config: ClusterConfig, *, epoch_s: int, on_line: Callable[[bytes], object] | None = None,
-        clock: RunClock | None = None, placements: Placements | None = None,
+        clock: RunClock | None = None, placements: RunPlacements | None = None,
     ) -> None:
         super().__init__(seed, config, epoch_s=epoch_s, on_line=on_line, placements=placements)
         _ = self.history  # keeps events from now on

@@ -10,7 +10,7 @@ from typing import Any
 
 from orrery.kernel import SECOND, Kernel
 from orrery.kernel.choices import MOST_CHOICES, Choice
-from orrery.run.placements import Placements
+from orrery.run.placements import RunPlacements
 from orrery.runner.checksums import with_checksum
 from orrery.runner.damage import read_intact
 from orrery.runner.private_files import replace_file
@@ -20,20 +20,20 @@ from orrery.scheduler.restoring import family_of
 PLACEMENTS = "placements"
 
 
-def read_placements(folder: Path, recording: Path) -> Placements:
+def read_placements(folder: Path, recording: Path) -> RunPlacements:
     """Returns the placements of the run in a folder. Without an intact file, they come from its recording."""
     with suppress(FileNotFoundError):
-        if (placements := read_intact(folder / PLACEMENTS, Placements.model_validate_json)) is not None:
+        if (placements := read_intact(folder / PLACEMENTS, RunPlacements.model_validate_json)) is not None:
             return placements
-    return Placements(made=_in_recording(recording))
+    return RunPlacements(made=_in_recording(recording))
 
 
-def text_of(placements: Placements) -> bytes:
+def text_of(placements: RunPlacements) -> bytes:
     """Returns the content of the file."""
     return with_checksum(placements.model_dump_json().encode())
 
 
-def write_placements(folder: Path, placements: Placements) -> None:
+def write_placements(folder: Path, placements: RunPlacements) -> None:
     """Writes the file. A replay makes its own placements again, so only restored ones must survive a power cut."""
     replace_file(folder / PLACEMENTS, text_of(placements), is_synced=bool(placements.restored))
 
@@ -50,7 +50,7 @@ class PlacementWriter:
         count = len(self._kernel.choices.made)
         if count != self._written:
             with suppress(OSError):
-                write_placements(self._folder, Placements.of(self._kernel))
+                write_placements(self._folder, RunPlacements.of(self._kernel))
                 self._written = count
 
 

@@ -26,7 +26,7 @@ from pydantic import TypeAdapter
 from orrery.kernel import SECOND, Input, localized
 from orrery.run.documents import InputDocument, RunDocument
 from orrery.run.pace.controller import Mode
-from orrery.run.placements import Placements
+from orrery.run.placements import RunPlacements
 from orrery.runner.checksums import with_checksum
 from orrery.runner.damage import joined, keep_original, read_intact, write_twice
 from orrery.runner.journal_lines import JournalLine, JournalSummary, line_of, lines_in, summary_of
@@ -107,7 +107,7 @@ class RunFolder:
                 ))
             write_placements(self.path, document.placements)
             # This comes last, so that a folder with it is complete.
-            bare = {"inputs": (), "until_ns": 0, "until_steps": 0, "digest": "", "placements": Placements()}
+            bare = {"inputs": (), "until_ns": 0, "until_steps": 0, "digest": "", "placements": RunPlacements()}
             self.write_header(RunHeader(run=document.model_copy(update=bare)))
 
     def create_until(self, earlier: RunFolder, t_ns: int, name: str) -> None:
@@ -154,7 +154,7 @@ class RunFolder:
         """Returns what a replay needs besides the inputs."""
         return self.outline().model_copy(update={"placements": self.placements()})
 
-    def placements(self) -> Placements:
+    def placements(self) -> RunPlacements:
         return read_placements(self.path, self.recording)
 
     def outline(self) -> RunDocument:

@@ -17,7 +17,7 @@ from orrery.machinery.objects import dig
 from orrery.machinery.wire import StatusError
 from orrery.run.documents import InputDocument, RunDocument
 from orrery.run.facts.objects.secret_values import DATA_FIELDS, is_secrets_path
-from orrery.run.placements import Placements
+from orrery.run.placements import RunPlacements
 from orrery.runner.sharing.spellings import SEAM, Replacer
 
 MOST_NESTED = 8  # messages of etcd inside each other
@@ -59,7 +59,7 @@ def rewritten(document: RunDocument, replacer: Replacer, first: int) -> RunDocum
             replacer.place = at
             inputs[at] = item.model_copy(update={"payload": _payload(item, replacer)})
     replacer.place = len(inputs)
-    placements = Placements.model_validate(_fields(document.placements.model_dump(), replacer))
+    placements = RunPlacements.model_validate(_fields(document.placements.model_dump(), replacer))
     replacer.place = -1
     config = document.config and {**document.config, "objects": _fields(document.config.get("objects", []), replacer)}
     changes = {"inputs": tuple(filter(None, inputs)), "config": config, "placements": placements}

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from itertools import takewhile
 
-from orrery.run.placements import Placements
+from orrery.run.placements import RunPlacements
 from orrery.run.simulation import Simulation
 from orrery.run.trials.forks import has_fork, in_fork
 from orrery.teaching.exercises.exercise_run import ExerciseRun
@@ -36,7 +36,7 @@ def _at_start(run: ExerciseRun) -> ExerciseRun:
     """Returns a copy of the run before its first input."""
     original, kernel = run.simulation, run.kernel
     copy = ExerciseRun(
-        Simulation(original.seed, original.config, epoch_s=kernel.epoch_s, placements=Placements.of(kernel))
+        Simulation(original.seed, original.config, epoch_s=kernel.epoch_s, placements=RunPlacements.of(kernel))
     )
     copy.on_replay = run.on_replay
     run.on_replay(copy.simulation)

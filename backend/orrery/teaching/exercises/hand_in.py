@@ -15,7 +15,7 @@ from orrery.machinery.encoding.documents import DocumentError, read_json
 from orrery.machinery.yaml import ParseError, parse_json
 from orrery.records.base import Model
 from orrery.run.documents import MAX_DEPTH, InputDocument, RunError, first_error, inflated
-from orrery.run.placements import Placements
+from orrery.run.placements import RunPlacements
 from orrery.run.release import release
 from orrery.teaching.exercises.attempt import RunPlace
 from orrery.teaching.exercises.exercise_run import BEGIN, BLAMED, COPY, DAMAGE, TRIED, TRY, ExerciseRun
@@ -27,12 +27,12 @@ SLICE_NS = 5 * SECOND
 RUNS_ON_S = 60  # after an exam's end, so that a right answer in its last seconds can meet its goal
 
 
-class HandedPlacements(Placements):
+class HandedPlacements(RunPlacements):
     """Where the Pods of an attempt were placed by the release `version`."""
 
     version: str = Field(max_length=100)
 
-    def for_grading(self) -> Placements:
+    def for_grading(self) -> RunPlacements:
         """Returns what a grader restores. The attempt ends with its replay, so no instant limits that."""
         return self.to_restore(2 * LONGEST_NS, is_other_release=self.version != release())
 
