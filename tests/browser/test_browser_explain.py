@@ -175,7 +175,7 @@ def test_a_json_file_is_fixed_restored_and_chosen_again(stage: Stage, tmp_path: 
         file.write_text(text, encoding="utf-16")  # as PowerShell does
         with stage.page.expect_file_chooser() as chooser:
             stage.page.get_by_role("button", name="Files").click()
-        assert stage.part("explain-files").input_value() == "", "a browser reports a choice only if it is another one"
+        stage.expect(lambda: stage.part("explain-files").input_value() == "", "the same file counts as a new choice")
         chooser.value.set_files(file)
 
     stage.open()

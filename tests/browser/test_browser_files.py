@@ -1,5 +1,8 @@
 """Files that people drop on the page, as their programs have saved them."""
 
+import json
+from pathlib import Path
+
 import pytest
 from browser_stage import Stage
 
@@ -19,3 +22,12 @@ def test_a_lesson_in_cp949_can_be_dropped(stage: Stage) -> None:
     }""", list(LESSON.encode("cp949")))
     stage.page.locator("body").dispatch_event("drop", {"dataTransfer": data})
     stage.expect(lambda: TITLE in stage.page.locator("body").inner_text(), "the lesson is listed by its title")
+
+
+def test_a_site_starts_without_the_library_for_encodings(site_folder: Path) -> None:
+    (file,) = site_folder.rglob("start.json")
+    start = json.loads(file.read_text("utf-8"))
+    packs = [pack for pack, modules in json.loads(start["contents"]).items() if "charset_normalizer" in str(modules)]
+    assert packs and set(packs) <= set(start["later"])
+    assert "charset_normalizer" not in str(start["native"])
+    assert "## charset-normalizer" in (site_folder / "licences.txt").read_text("utf-8")

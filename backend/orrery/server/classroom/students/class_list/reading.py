@@ -8,14 +8,14 @@ from typing import NamedTuple
 
 from orrery.kernel import localized
 from orrery.server.classroom.students.class_list.columns import (
-    Block,
+    StudentColumns,
     block_by_contents,
     blocks_under,
     is_number_like,
     known_headings,
     shape,
 )
-from orrery.server.classroom.students.class_list.table import MOST_LISTED, WRONG_SIZE, Row, label, rows_of
+from orrery.server.classroom.students.class_list.table import MOST_LISTED, WRONG_SIZE, TableRow, label, rows_of
 
 MOST_CHARACTERS = 100  # of an id or a name
 TITLE_ROWS = 10  # at most, above the header
@@ -39,7 +39,7 @@ class ListedStudent(NamedTuple):
 class _Entry(NamedTuple):
     """What one block of columns has in one row."""
 
-    row: Row
+    row: TableRow
     student: ListedStudent
     needs_name: bool
 
@@ -69,7 +69,7 @@ def read_class_list(data: bytes) -> list[ListedStudent]:
     return students
 
 
-def _sections(rows: Sequence[Row]) -> Iterator[tuple[list[Block], Sequence[Row]]]:
+def _sections(rows: Sequence[TableRow]) -> Iterator[tuple[list[StudentColumns], Sequence[TableRow]]]:
     """Yields the columns and the rows under each header. A list of several pages or groups repeats its header."""
     first = _header_index(rows)
     if first is None:
@@ -85,7 +85,7 @@ def _sections(rows: Sequence[Row]) -> Iterator[tuple[list[Block], Sequence[Row]]
         yield blocks, below
 
 
-def _header_index(rows: Sequence[Row]) -> int | None:
+def _header_index(rows: Sequence[TableRow]) -> int | None:
     """A title or a student's row can contain a word such as "Student" too, so a header with both headings is best."""
     is_table = any(sum(map(bool, row.cells)) > 1 for row in rows)
     top = list(enumerate(rows[: TITLE_ROWS + 1]))
@@ -96,11 +96,11 @@ def _header_index(rows: Sequence[Row]) -> int | None:
     return next((at for at, row in top if _is_full_header(row)), next(partial, None))
 
 
-def _is_full_header(row: Row) -> bool:
+def _is_full_header(row: TableRow) -> bool:
     return known_headings(row) == 2 and not any(map(is_number_like, row.cells[:2]))
 
 
-def _without_header(rows: Sequence[Row]) -> tuple[list[Block], Sequence[Row]]:
+def _without_header(rows: Sequence[TableRow]) -> tuple[list[StudentColumns], Sequence[TableRow]]:
     """A first row without digits, above student numbers, is a header in words that are not known here."""
     if len(rows) > 1 and not any(map(str.isdigit, "".join(rows[0].cells))):
         block = block_by_contents(rows[1:])
@@ -109,7 +109,7 @@ def _without_header(rows: Sequence[Row]) -> tuple[list[Block], Sequence[Row]]:
     return [block_by_contents(rows)], rows
 
 
-def _check_titles(titles: Sequence[Row], block: Block, rows: Sequence[Row]) -> None:
+def _check_titles(titles: Sequence[TableRow], block: StudentColumns, rows: Sequence[TableRow]) -> None:
     ids = {shape(row.at(block.id)) for row in rows if is_number_like(row.at(block.id))}
     for row in titles:
         if shape(row.at(block.id)) in ids and all(row.at(at)[:1].isalpha() for at in block.name[:1]):
@@ -119,7 +119,7 @@ def _check_titles(titles: Sequence[Row], block: Block, rows: Sequence[Row]) -> N
             ))
 
 
-def _entries(blocks: Sequence[Block], rows: Sequence[Row]) -> Iterator[_Entry]:
+def _entries(blocks: Sequence[StudentColumns], rows: Sequence[TableRow]) -> Iterator[_Entry]:
     """Yields the entries block by block, without totals and empty places."""
     shapes = Counter(shape(row.at(block.id)) for block in blocks for row in rows)
     counts = set(map(str, range(len(rows) * len(blocks))))
@@ -133,7 +133,7 @@ def _entries(blocks: Sequence[Block], rows: Sequence[Row]) -> Iterator[_Entry]:
                 yield _Entry(row, student, bool(block.name))
 
 
-def _is_summary(row: Row, student_id: str, name: str) -> bool:
+def _is_summary(row: TableRow, student_id: str, name: str) -> bool:
     """Whether a row has a label such as "Total", and neither a student's id nor a student's name."""
     def is_label(cell: str) -> bool:
         return bool(_SUMMARY.fullmatch(label(cell)))
