@@ -6,7 +6,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from orrery.kernel import localized
-from orrery.server.classroom.students.class_list.table import TableRow, label
+from orrery.server.classroom.students.class_list.table import ListRow, label
 
 # The labels of headings, the best one first.
 _IDS = (
@@ -41,7 +41,7 @@ class StudentColumns(NamedTuple):
     name: tuple[int, ...]
 
 
-def known_headings(row: TableRow) -> int:
+def known_headings(row: ListRow) -> int:
     """Counts which of the two, ids and names, have a heading in a row."""
     labels = set(map(label, row.cells))
     return (not labels.isdisjoint(_IDS)) + (not labels.isdisjoint(_ANY_NAME))
@@ -57,7 +57,7 @@ def shape(cell: str) -> str:
     return re.sub(r"\d", "0", cell)
 
 
-def blocks_under(header: TableRow, rows: Sequence[TableRow]) -> list[StudentColumns]:
+def blocks_under(header: ListRow, rows: Sequence[ListRow]) -> list[StudentColumns]:
     """Returns the blocks of columns that stand side by side under a header. Most lists have one."""
     columns = range(len(header.cells))
     ids = _headed(header, rows, columns, _IDS)
@@ -71,7 +71,7 @@ def blocks_under(header: TableRow, rows: Sequence[TableRow]) -> list[StudentColu
     return blocks
 
 
-def block_by_contents(rows: Sequence[TableRow]) -> StudentColumns:
+def block_by_contents(rows: Sequence[ListRow]) -> StudentColumns:
     """Returns the columns of a list without a header, if only one reading is possible."""
     ids = _id_columns(rows) or ([0] if not any(cell for row in rows for cell in row.cells[1:]) else [])
     if len(ids) != 1:
@@ -82,7 +82,7 @@ def block_by_contents(rows: Sequence[TableRow]) -> StudentColumns:
     return StudentColumns(ids[0], tuple(names))
 
 
-def _block(header: TableRow, rows: Sequence[TableRow], columns: range) -> StudentColumns:
+def _block(header: ListRow, rows: Sequence[ListRow], columns: range) -> StudentColumns:
     names = _name_columns(header, rows, columns)
     ids = _headed(header, rows, columns, _IDS) or _id_columns(rows, besides=names) or names
     if len(ids) != 1:
@@ -92,14 +92,14 @@ def _block(header: TableRow, rows: Sequence[TableRow], columns: range) -> Studen
     return StudentColumns(ids[0], tuple(at for at in names if any(row.at(at) for row in rows)))
 
 
-def _headed(header: TableRow, rows: Sequence[TableRow], columns: range, labels: Sequence[str]) -> list[int]:
+def _headed(header: ListRow, rows: Sequence[ListRow], columns: range, labels: Sequence[str]) -> list[int]:
     """Returns the columns that have the best of these headings. Empty columns count only if there are no others."""
     heads = {at: label(header.at(at)) for at in columns}
     found = [same for each in labels if (same := [at for at in columns if heads[at] == each])]
     return next(iter([same for same in found if any(row.at(same[0]) for row in rows)] or found), [])
 
 
-def _name_columns(header: TableRow, rows: Sequence[TableRow], columns: range) -> list[int]:
+def _name_columns(header: ListRow, rows: Sequence[ListRow], columns: range) -> list[int]:
     def find(*labels: str) -> list[int]:
         found = _headed(header, rows, columns, labels)
         if len({header.at(at) for at in found}) < len(found):  # but "이름(영문)" may follow "이름"
@@ -120,7 +120,7 @@ def _name_columns(header: TableRow, rows: Sequence[TableRow], columns: range) ->
     return [*missing([*surname, *first, *middle]), *whole, *missing(last)]
 
 
-def _check_unheaded(header: TableRow, rows: Sequence[TableRow], blocks: Sequence[StudentColumns]) -> None:
+def _check_unheaded(header: ListRow, rows: Sequence[ListRow], blocks: Sequence[StudentColumns]) -> None:
     """Refuses a column without a heading that may have more students, or the rest of their names."""
     ids = {shape(cell) for row in rows if len(cell := row.at(blocks[0].id)) > 2 and is_number_like(cell)}
     used = {at for each in blocks for at in (each.id, *each.name)}
@@ -137,7 +137,7 @@ def _check_unheaded(header: TableRow, rows: Sequence[TableRow], blocks: Sequence
                 ))
 
 
-def _id_columns(rows: Sequence[TableRow], besides: Sequence[int] = ()) -> list[int]:
+def _id_columns(rows: Sequence[ListRow], besides: Sequence[int] = ()) -> list[int]:
     """Returns the columns with digits. Row numbers, years of study and addresses count only as a last resort."""
     found = []
     for at in range(_width(rows)):
@@ -148,11 +148,11 @@ def _id_columns(rows: Sequence[TableRow], besides: Sequence[int] = ()) -> list[i
     return [at for is_unlikely, at in found if not is_unlikely] or [at for _, at in found]
 
 
-def _has_words(rows: Sequence[TableRow], at: int) -> bool:
+def _has_words(rows: Sequence[ListRow], at: int) -> bool:
     return _mostly(rows, lambda row: row.at(at)[:1].isalpha() and "@" not in row.at(at))
 
 
-def _is_part_of(rows: Sequence[TableRow], part: int, whole: int) -> bool:
+def _is_part_of(rows: Sequence[ListRow], part: int, whole: int) -> bool:
     return _mostly([row for row in rows if row.at(part)], lambda row: row.at(part) in row.at(whole))
 
 
@@ -160,9 +160,9 @@ def _is_repetitive(cells: Sequence[str]) -> bool:
     return 2 * len(set(cells)) <= len(cells)
 
 
-def _mostly(rows: Sequence[TableRow], holds: Callable[[TableRow], bool]) -> bool:
+def _mostly(rows: Sequence[ListRow], holds: Callable[[ListRow], bool]) -> bool:
     return 2 * sum(map(holds, rows)) > len(rows)
 
 
-def _width(rows: Sequence[TableRow]) -> int:
+def _width(rows: Sequence[ListRow]) -> int:
     return max((len(row.cells) for row in rows), default=0)

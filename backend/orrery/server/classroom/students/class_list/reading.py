@@ -15,7 +15,7 @@ from orrery.server.classroom.students.class_list.columns import (
     known_headings,
     shape,
 )
-from orrery.server.classroom.students.class_list.table import MOST_LISTED, WRONG_SIZE, TableRow, label, rows_of
+from orrery.server.classroom.students.class_list.table import MOST_LISTED, WRONG_SIZE, ListRow, label, rows_of
 
 MOST_CHARACTERS = 100  # of an id or a name
 TITLE_ROWS = 10  # at most, above the header
@@ -39,7 +39,7 @@ class ListedStudent(NamedTuple):
 class _Entry(NamedTuple):
     """What one block of columns has in one row."""
 
-    row: TableRow
+    row: ListRow
     student: ListedStudent
     needs_name: bool
 
@@ -69,7 +69,7 @@ def read_class_list(data: bytes) -> list[ListedStudent]:
     return students
 
 
-def _sections(rows: Sequence[TableRow]) -> Iterator[tuple[list[StudentColumns], Sequence[TableRow]]]:
+def _sections(rows: Sequence[ListRow]) -> Iterator[tuple[list[StudentColumns], Sequence[ListRow]]]:
     """Yields the columns and the rows under each header. A list of several pages or groups repeats its header."""
     first = _header_index(rows)
     if first is None:
@@ -85,7 +85,7 @@ def _sections(rows: Sequence[TableRow]) -> Iterator[tuple[list[StudentColumns], 
         yield blocks, below
 
 
-def _header_index(rows: Sequence[TableRow]) -> int | None:
+def _header_index(rows: Sequence[ListRow]) -> int | None:
     """A title or a student's row can contain a word such as "Student" too, so a header with both headings is best."""
     is_table = any(sum(map(bool, row.cells)) > 1 for row in rows)
     top = list(enumerate(rows[: TITLE_ROWS + 1]))
@@ -96,11 +96,11 @@ def _header_index(rows: Sequence[TableRow]) -> int | None:
     return next((at for at, row in top if _is_full_header(row)), next(partial, None))
 
 
-def _is_full_header(row: TableRow) -> bool:
+def _is_full_header(row: ListRow) -> bool:
     return known_headings(row) == 2 and not any(map(is_number_like, row.cells[:2]))
 
 
-def _without_header(rows: Sequence[TableRow]) -> tuple[list[StudentColumns], Sequence[TableRow]]:
+def _without_header(rows: Sequence[ListRow]) -> tuple[list[StudentColumns], Sequence[ListRow]]:
     """A first row without digits, above student numbers, is a header in words that are not known here."""
     if len(rows) > 1 and not any(map(str.isdigit, "".join(rows[0].cells))):
         block = block_by_contents(rows[1:])
@@ -109,7 +109,7 @@ def _without_header(rows: Sequence[TableRow]) -> tuple[list[StudentColumns], Seq
     return [block_by_contents(rows)], rows
 
 
-def _check_titles(titles: Sequence[TableRow], block: StudentColumns, rows: Sequence[TableRow]) -> None:
+def _check_titles(titles: Sequence[ListRow], block: StudentColumns, rows: Sequence[ListRow]) -> None:
     ids = {shape(row.at(block.id)) for row in rows if is_number_like(row.at(block.id))}
     for row in titles:
         if shape(row.at(block.id)) in ids and all(row.at(at)[:1].isalpha() for at in block.name[:1]):
@@ -119,7 +119,7 @@ def _check_titles(titles: Sequence[TableRow], block: StudentColumns, rows: Seque
             ))
 
 
-def _entries(blocks: Sequence[StudentColumns], rows: Sequence[TableRow]) -> Iterator[_Entry]:
+def _entries(blocks: Sequence[StudentColumns], rows: Sequence[ListRow]) -> Iterator[_Entry]:
     """Yields the entries block by block, without totals and empty places."""
     shapes = Counter(shape(row.at(block.id)) for block in blocks for row in rows)
     counts = set(map(str, range(len(rows) * len(blocks))))
@@ -133,7 +133,7 @@ def _entries(blocks: Sequence[StudentColumns], rows: Sequence[TableRow]) -> Iter
                 yield _Entry(row, student, bool(block.name))
 
 
-def _is_summary(row: TableRow, student_id: str, name: str) -> bool:
+def _is_summary(row: ListRow, student_id: str, name: str) -> bool:
     """Whether a row has a label such as "Total", and neither a student's id nor a student's name."""
     def is_label(cell: str) -> bool:
         return bool(_SUMMARY.fullmatch(label(cell)))

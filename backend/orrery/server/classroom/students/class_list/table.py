@@ -28,7 +28,7 @@ WRONG_SIZE = localized(
 )
 
 
-class TableRow(NamedTuple):
+class ListRow(NamedTuple):
     line: int
     cells: Sequence[str]
 
@@ -36,7 +36,7 @@ class TableRow(NamedTuple):
         return self.cells[column] if column < len(self.cells) else ""
 
 
-def rows_of(data: bytes) -> list[TableRow]:
+def rows_of(data: bytes) -> list[ListRow]:
     """Returns the rows that are not empty, of which there is at least one."""
     if data.startswith(WORKBOOKS):
         raise ValueError(_NOT_TEXT)
@@ -70,14 +70,14 @@ def _separator(text: str) -> str:
     return max("\t;,", key=lambda each: (evenness(each), each in text))
 
 
-def _split(text: str, separator: str) -> list[TableRow]:
+def _split(text: str, separator: str) -> list[ListRow]:
     reader = csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True, strict=True)
-    rows: list[TableRow] = []
+    rows: list[ListRow] = []
     line = 1
     try:
         for cells in reader:
             if any(cleaned := [_cleaned(cell) for cell in cells[:MOST_COLUMNS]]):
-                rows.append(TableRow(line, cleaned))
+                rows.append(ListRow(line, cleaned))
             line = reader.line_num + 1
             if len(rows) > MOST_ROWS:
                 break
