@@ -10,6 +10,7 @@ import httpx
 
 from orrery.runner.refusals import HttpReply
 from orrery.server.branches.branch import BranchExercise, BranchUsage
+from orrery.server.branches.run_links import RunLinks
 from orrery.server.web.access.hosts import HostNames
 from orrery.server.web.access.people import People
 from orrery.server.web.access.public_url import PublicUrl
@@ -25,7 +26,8 @@ class FakeRuns:
     def __init__(self, *branches: str) -> None:
         self.asked: list[tuple[str, str, str, str]] = []
         self.waits_for_vote = lambda branch_id: False
-        self.store, self.run_bytes = SimpleNamespace(root=Path(__file__).with_name("no-data")), 2**30
+        root = Path(__file__).with_name("no-data")
+        self.store, self.run_bytes = SimpleNamespace(root=root, links=RunLinks(root)), 2**30
         self.branches = {name: self._branch(name) for name in ("main", *branches)}
 
     def find(self, name: str) -> Any:

@@ -9,11 +9,12 @@ from class_in_process import TASK, ClassInProcess
 from fake_runs import FakeRuns
 
 from orrery.runner.refusals import Refusal
+from orrery.server.branches.run_links import BranchLink, RunLinks
 from orrery.server.classroom.students.class_list import ListedStudent
 from orrery.server.classroom.students.exams import ExamClocks
 from orrery.server.classroom.students.kept import AttemptKey
 from orrery.server.classroom.teaching import ClassroomState
-from orrery.server.web.access.branch_limits import FOR_PRESENTER, check_place
+from orrery.server.web.access.branch_limits import FOR_PRESENTER, check_branch_limit, check_place
 from orrery.server.web.access.people import ClassRole, People, Person
 
 
@@ -101,3 +102,21 @@ def test_the_task_of_an_exam_takes_the_place_of_a_branch_that_is_not_in_an_exam(
         check_place(runs, student)
     check_place(runs, student, for_exam=True)
     assert removed == ["b2"]
+
+
+@pytest.mark.parametrize("limit", ["MOST_STORED", "MOST_STORED_BYTES"])
+def test_a_participants_stored_branches_limit_only_that_participant_until_one_is_deleted(limit, tmp_path, monkeypatch):
+    monkeypatch.setattr(f"orrery.server.web.access.branch_limits.{limit}", 2)
+    runs = FakeRuns()
+    runs.most, runs.store.links = 100, RunLinks(tmp_path)
+    ann, bob = (Person(name, ClassRole.PARTICIPANT, "10.0.0.1", 0.0) for name in ("ann", "bob"))
+    for run in ("first", "second"):
+        check_branch_limit(runs, ann)
+        (tmp_path / run).mkdir()
+        (tmp_path / run / "inputs").write_text("\n")
+        runs.store.links.write(run, BranchLink(owner="ann", is_closed=True))
+    with pytest.raises(Refusal, match="ask the presenter to delete some"):
+        check_branch_limit(runs, ann)
+    check_branch_limit(runs, bob)
+    (tmp_path / "first" / "inputs").unlink()
+    check_branch_limit(runs, ann)

@@ -12,6 +12,7 @@ from orrery.server.web.access.people import MAX_BRANCHES, ClassRole, Person
 from orrery.teaching.exercises.hand_in import RUNS_ON_S
 
 FOR_PRESENTER = 8  # branches
+MOST_STORED, MOST_STORED_BYTES = 500, 256 << 20  # of the runs that one participant leaves, and of their inputs
 
 
 def owner_for(person: Person) -> str:
@@ -52,6 +53,13 @@ def check_branch_limit(manager: RunManager, person: Person) -> None:
         raise Refusal(422, localized(
             "many people have branches open: close yours before creating another",
             "지금 브랜치가 많습니다. 내 브랜치를 닫은 뒤 새로 만드세요.",
+        ))
+    stored = manager.store.links.input_sizes(person.id)
+    if len(stored) >= MOST_STORED or sum(stored) >= MOST_STORED_BYTES:
+        raise Refusal(422, localized(
+            "your earlier branches use all of your space: ask the presenter to delete some under 'Earlier runs'",
+            "이전 브랜치가 내 저장 공간을 모두 쓰고 있습니다. 발표자에게 '이전 실행'에서 일부를 삭제해 달라고 "
+            "요청하세요.",
         ))
     check_place(manager, person)
 
