@@ -94,7 +94,7 @@ export class ClassLink implements Backend {
   }
 
   runFile(branch: string): Promise<string> {
-    return this.ownText(`/api/run/file?branch=${encodeURIComponent(branch)}`, {});
+    return this.ownText(`/api/run/file?secrets=include&branch=${encodeURIComponent(branch)}`, {});
   }
 
   private async ownText(address: string, request: Sent): Promise<string> {
