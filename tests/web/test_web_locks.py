@@ -13,7 +13,7 @@ from starlette.testclient import TestClient
 
 from orrery.records.exercises import ExerciseRecord
 from orrery.records.frames import Batch, Record, RecordSnapshot, ServerFrame
-from orrery.records.locks import EXAM, OPEN, PICTURES, WHY, closed_by
+from orrery.records.locks import OPEN, PICTURES, WHY, closed_by
 from orrery.records.record_locks import FRAME_FIELDS, FRAMES, RECORD_FIELDS, RECORDS, withhold
 from orrery.server.web.routes import ROUTES
 from orrery.terminal.commands import COMMANDS
@@ -53,8 +53,7 @@ def is_in_exam(device: TestClient) -> bool:
 
 def test_only_these_routes_are_allowed_in_an_exam() -> None:
     listed = {f"{method} {path}" for method, paths in IN_AN_EXAM.items() for path in paths.split()}
-    assert {*ROUTES} - {*LOCKED} <= listed, "it must give a student no answer and nobody else's work"
-    assert not listed & {*LOCKED}
+    assert {*ROUTES} - {*LOCKED} == listed, "an open route must give a student no answer and nobody else's work"
 
 
 def test_every_frame_and_record_declares_its_lock() -> None:
@@ -103,6 +102,8 @@ def test_the_practice_exam_without_a_class_refuses_every_locked_route(tmp_path: 
     app.state.exercises.clocks.begin("", "exam", 10, has_one_sitting=False, points=0)
     assert refused(client, "exam", "task") == {*LOCKED}
     assert client.post("/api/new?branch=task", json={}).status_code == 403
+    assert client.get("/static/worker-0123/python/lessons.pack").status_code == 403
+    assert client.get("/api/courses", headers={"host": "127.0.0.1:80/api/faults?"}).is_client_error
     assert [client.get(f"/api/info?branch={each}").status_code for each in ("task", "other", "")] == [200, 403, 403]
     assert runs.asked == [("task", "GET", "/info", runs.asked[0][3])]
 
@@ -140,4 +141,3 @@ def test_the_practice_exam_and_the_presenters_trial_bind_nobody_else(tmp_path: P
     room.begin_exam(student, "exam").raise_for_status()
     room.begin_exam(room.presenter).raise_for_status()
     assert [is_in_exam(each) for each in (student, other, room.presenter)] == [True, False, False]
-    assert ROUTES["GET /api/courses"].lock is EXAM

@@ -7,7 +7,7 @@
   import { backend } from '../backends/current';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
-  import { IN_AN_EXAM, needsOf } from '../state/exercise.svelte';
+  import { needsOf } from '../state/exercise.svelte';
   import { leaveForExam } from './leaving';
   import { loadedViews, loadView } from './registry';
 
@@ -31,13 +31,14 @@
   });
   /** What an exercise has not allowed, although this view needs it. */
   const need = $derived(needsOf(route.view).find((each) => access.isOwnHere && !access.may(each)));
+  const isOfExam = $derived(route.view === 'exercises' || route.view === 'exercise' || (route.view === 'terminal' && !!store.branch?.is_private));
 </script>
 
 {#if !backend.isLive && OF_A_SERVER.includes(route.view)}
   {#await import('../teaching/saved/playing/SavedView.svelte') then { default: SavedView }}<SavedView />{/await}
 {:else if failed}
   <p class="empty muted" role="alert">{t('app.failed')}</p>
-{:else if store.inExam ? !IN_AN_EXAM.includes(route.view) : need}
+{:else if store.inExam ? !isOfExam : need}
   {#await import('../views/exercises/ClosedView.svelte') then { default: ClosedView }}<ClosedView {need} />{/await}
 {:else if View && !(store.prepared && route.view === 'terminal')}
   <View />

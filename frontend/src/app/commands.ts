@@ -24,7 +24,7 @@ export interface Command {
   word: TextKey;
   icon: IconName;
   run: (event?: MouseEvent) => unknown;
-  need?: Need;
+  need?: Need | undefined;
   /** For a command that switches something on and off. */
   isOn?: () => boolean;
 }
@@ -52,14 +52,14 @@ const commands = {
   skip: { word: 'transport.skip', icon: 'skip', need: 'act', run: skip },
   live: { word: 'command.live', icon: 'clock', run: () => store.backToLive() },
   present: { word: 'top.present', icon: 'projector', run: () => presentation.set(true) },
-  'save-svg': { word: 'teach.svg', icon: 'save', run: () => savePicture('svg') },
-  'save-png': { word: 'teach.png', icon: 'save', run: () => savePicture('png') },
-  'export-clip': { word: 'saved.clip', icon: 'save', run: () => (dialogs.clip = true) },
+  'save-svg': { word: 'teach.svg', icon: 'save', need: 'pictures', run: () => savePicture('svg') },
+  'save-png': { word: 'teach.png', icon: 'save', need: 'pictures', run: () => savePicture('png') },
+  'export-clip': { word: 'saved.clip', icon: 'save', need: 'pictures', run: () => (dialogs.clip = true) },
   record: { word: 'teach.record', icon: 'plus', need: 'present', run: () => teaching.record() },
-  share: { word: !backend.isLive ? 'saved.about' : 'share.title', icon: 'share', run: () => (dialogs.share = true) },
+  share: { word: !backend.isLive ? 'saved.about' : 'share.title', icon: 'share', get need() { return store.inExam ? 'pictures' : undefined; }, run: () => (dialogs.share = true) },
   'terminal-toggle': { word: 'terminal.toggle', icon: 'drawer', need: 'act', run: () => (drawer.open = !drawer.open), isOn: () => drawer.open },
-  'panel-toggle': { word: 'top.panel', icon: 'panel', run: () => side.toggle(), isOn: () => side.panel },
-  beside: { word: 'top.beside', icon: 'compare', run: toggleStage, isOn: () => side.two },
+  'panel-toggle': { word: 'top.panel', icon: 'panel', need: 'pictures', run: () => side.toggle(), isOn: () => side.panel },
+  beside: { word: 'top.beside', icon: 'compare', need: 'pictures', run: toggleStage, isOn: () => side.two },
   theme: { word: 'command.theme', icon: 'moon', run: () => settings.switchTheme() },
   language: { word: 'top.language', icon: 'globe', run: () => settings.switchLanguage() },
   manual: { word: 'top.manual', icon: 'course', need: 'server', run: openManual },

@@ -7,8 +7,6 @@ export type Permission = ExerciseRecord['allowed'][number];
 export const HAND_IN_MARK = '#/hand-in/';
 
 const NEEDS: Partial<Record<ViewName, readonly Permission[]>> = { exercises: [], exercise: [], course: [], terminal: [], explain: ['why'], check: ['why'], access: ['pictures', 'why'], scenes: ['faults'], atlas: ['faults'] };
-/** The only views that an exam leaves open. */
-export const IN_AN_EXAM: readonly ViewName[] = ['exercises', 'exercise'];
 
 /** What an exercise must allow before a view is shown. */
 export const needsOf = (view: ViewName): readonly Permission[] => NEEDS[view] ?? ['pictures'];

@@ -151,11 +151,13 @@ IN_A_BROWSER = {
     "POST /api/own/{action}": RouteRule(Need.LOOK, SERVER, EXAM),
     "GET /api/own/{subject}": RouteRule(Need.LOOK, SERVER, EXAM),
 }
+# Only a server with --in-browser has these files. They contain the built-in exercises with their solutions.
+FOR_BROWSERS = {"GET /static/worker-{digest}/{path}": RouteRule(Need.LOOK, SERVER, EXAM)}
 UNKNOWN = RouteRule(Need.PRESENT, CHANGE, UNDECLARED)
 
 _PATTERNS = [
     (re.compile(re.sub(r"\{path\}", ".*", re.sub(r"\{(?!path)\w+\}", "[^/]+", key))), route)
-    for key, route in {**ROUTES, **IN_A_BROWSER}.items()
+    for key, route in {**FOR_BROWSERS, **ROUTES, **IN_A_BROWSER}.items()
 ]
 
 

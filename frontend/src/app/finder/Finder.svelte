@@ -24,9 +24,12 @@
   const found = $derived(ranked([...all, ...(offered.value ?? [])], search));
   const shown = $derived(found.slice(0, MOST));
 
+  /** What an exam or an exercise has locked is just not found. */
+  const noteProblem = (sentence: string, isFailure: boolean) => isFailure && (problem = sentence);
+
   onMount(() =>
     OF_THE_SERVER.forEach(async (load) => {
-      const more = await attempt(load(), (sentence) => (problem = sentence));
+      const more = await attempt(load(), noteProblem);
       all = [...all, ...(more ?? [])];
       pending -= 1;
     }),
@@ -35,7 +38,7 @@
     void search;
     untrack(() => {
       const subjects = subjectsFor(everySubject, search);
-      const find = async () => actionFindings(subjects, (await attempt(fetchOffers(subjects), (sentence) => (problem = sentence))) ?? []);
+      const find = async () => actionFindings(subjects, (await attempt(fetchOffers(subjects), noteProblem)) ?? []);
       void offered.ask(JSON.stringify(subjects), find, true);
     });
   });

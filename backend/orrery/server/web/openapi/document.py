@@ -27,7 +27,8 @@ nanoseconds, counted from the start of the run.
 
 Roles apply only to a server that was started with `--class`; otherwise everybody is a presenter. The server recognizes
 a person by a cookie, which `GET /` and `POST /api/access/presenter` set. `x-role` names the permission that a route
-needs, and `x-max-body-bytes` limits the size of its request body.
+needs, and `x-max-body-bytes` limits the size of its request body. `x-locks` lists what keeps it from a student: a
+route with any lock is refused during an exam.
 
 A websocket is described as a GET request with the status 101. `x-websocket` has the schemas of its frames.
 `x-gateways` lists the ports for kubectl and etcdctl, which serve the APIs of Kubernetes and etcd."""

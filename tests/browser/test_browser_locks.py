@@ -1,0 +1,34 @@
+"""The page shows a sentence in the place of a view that an exercise or an exam has locked."""
+
+import pytest
+from browser_stage import Stage
+from test_browser_exercises import type_line
+
+pytestmark = pytest.mark.integration
+
+
+def test_explain_counts_as_a_hint_and_an_exam_closes_it(stage: Stage) -> None:
+    def go(place: str) -> None:
+        stage.page.evaluate("place => (location.hash = place)", f"#/{place}")
+
+    stage.page.goto(f"{stage.server.address}/?lang=en#/exercise/pending-pods")
+    type_line(stage, "echo PRACTICE")
+    go("explain")
+    stage.expect(lambda: "counts as a hint" in stage.shown("closed-view"))
+    stage.part("take-why").click()
+    stage.part("closed-view").wait_for(state="detached")
+
+    go("exercises/exam")
+    stage.part("exam-begin").click()
+    try:
+        stage.part("exam-end").wait_for()
+        for place in ("explain", "course", "exercise/pending-pods"):
+            go(place)
+            stage.expect(lambda: "An exam is in progress" in stage.shown("closed-view"), place)
+    finally:
+        go("exercises/exam")
+        stage.part("exam-end").click()
+        stage.part("exam-end-yes").click()
+    stage.part("exam-ended").wait_for()
+    go("course")
+    stage.part("closed-view").wait_for(state="detached")
