@@ -5,7 +5,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 from http_reference import http_reference
+from known_words import known_words
 
+from orrery.check.input.redaction.words import KNOWN_WORDS
 from orrery.cluster.keys import CLUSTER_KEYS
 from orrery.images.addons.manifests import FOLDER as MANIFESTS
 from orrery.images.apps.defined import IMAGE_KEYS, ImageDefinition
@@ -68,7 +70,7 @@ ADD_ONS = ("dashboard.yaml", "gateway-api.yaml", "ingress-nginx.yaml", "monitori
 
 GENERATED: dict[Path, Callable[[], str]] = {
     REFERENCE / "scenes.md": scenes, REFERENCE / "configuration.md": configuration,
-    REFERENCE / "http.md": http_reference,
+    REFERENCE / "http.md": http_reference, KNOWN_WORDS: known_words,
     **{REFERENCE.parents[1] / "examples" / name: (MANIFESTS / name).read_text for name in ADD_ONS},
 }
 

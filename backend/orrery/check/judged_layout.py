@@ -19,7 +19,7 @@ from orrery.run.trials.services import MEMBER_LABELS, PlacedService
 _METRICS_PORT = re.compile(r"(\w+-)?(metrics|prometheus|telemetry|monitoring)(-.*)?")
 _METRICS_SERVICE = re.compile(r".+-metrics(-service|-svc)?")
 _EXPORTER = re.compile(r"(node|blackbox|snmp|statsd|prometheus|metrics).*[-_]exporter|kube-state-metrics")
-_CONTROLLER = re.compile(r"controller|operator|leader-elect")
+CONTROLLER = re.compile(r"controller|operator|leader-elect")
 _ADDED_LATER = localized(
     "it relies on a label or port that is not in its Pods' template, and nothing adds that to new Pods here",
     "Pod 템플릿에 없는 레이블이나 포트에 의존하는데, 여기에서는 새 Pod에 그것이 추가되지 않습니다",
@@ -81,7 +81,7 @@ def _is_side_service(service: PlacedService, services: dict[str, PlacedService],
     if _EXPORTER.search(name) or (_METRICS_SERVICE.fullmatch(name) and name not in map(short_name, service.workloads)):
         return True
     # Some servers, such as Loki, take all their requests on a port that is named for metrics.
-    is_controller = any(_CONTROLLER.search(f"{each.get('image')} {command_line(each)}") for each in containers)
+    is_controller = any(CONTROLLER.search(f"{each.get('image')} {command_line(each)}") for each in containers)
     return _has_only_metrics_ports(service) and (is_controller or not all(map(_has_only_metrics_ports, siblings)))
 
 

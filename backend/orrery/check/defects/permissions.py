@@ -15,9 +15,9 @@ from orrery.machinery.objects import Object, dig, namespace_of, uid_of
 from orrery.machinery.policies.rbac import SERVICE_ACCOUNT, RequestedAction, allows
 from orrery.run.trials.layout import ClusterLayout
 
-_ELECTS = re.compile(r"(?im)(?:-|^|_)leader[-_]elect(?:ion)?(?:[= ]true\b| ?$| -)")
+ELECTS = re.compile(r"(?im)(?:-|^|_)leader[-_]elect(?:ion)?(?:[= ]true\b| ?$| -)")
 _AUTOMOUNT = "automountServiceAccountToken"
-_LOCK = re.compile(r"resource-lock[= ](\w+)")
+LOCK = re.compile(r"resource-lock[= ](\w+)")
 _LOCK_GROUPS = {"leases": "coordination.k8s.io", "configmaps": "", "endpoints": ""}
 _BUILT_IN_ROLE = re.compile(r"cluster-admin|admin|edit|view|system:.*|extension-apiserver-authentication-reader")
 
@@ -58,7 +58,7 @@ def missing_permissions(application: OwnApplication, layout: ClusterLayout) -> I
             ), "leader election")
         by_default = application.document_of(f"{namespace}/ServiceAccount/{account}").get(_AUTOMOUNT, True)
         has_token = pod.get(_AUTOMOUNT, by_default) or re.search("(?i)token|kubeconfig", str(pod.get("volumes")))
-        if not has_token and any(_ELECTS.search(settings_of(each)) for each in pod["containers"]):
+        if not has_token and any(ELECTS.search(settings_of(each)) for each in pod["containers"]):
             yield doubt(application, key, path, localized(
                 "it elects a leader, but has no token for the API server because {field} is false",
                 "리더를 선출하지만 {field}이 false여서 API 서버용 토큰이 없습니다", field=_AUTOMOUNT,
@@ -87,8 +87,8 @@ def _role_of(binding: Object) -> str:
 def _cannot_elect(pod: Object, roles: Sequence[Object]) -> bool:
     """Tells whether a container asks for leader election, although no role lets it use any possible lock."""
     rules = [{**rule, "resourceNames": []} for each in filter(is_built_in, roles) for rule in each.get("rules", ())]
-    for settings in filter(_ELECTS.search, map(settings_of, pod["containers"])):
-        locks = [name for name in _LOCK_GROUPS if name in "".join(_LOCK.findall(settings))] or [*_LOCK_GROUPS]
+    for settings in filter(ELECTS.search, map(settings_of, pod["containers"])):
+        locks = [name for name in _LOCK_GROUPS if name in "".join(LOCK.findall(settings))] or [*_LOCK_GROUPS]
         needs = ([RequestedAction(verb, _LOCK_GROUPS[one], one) for verb in ("get", "update")] for one in locks)
         if not any(all(any(allows(rule, each) for rule in rules) for each in actions) for actions in needs):
             return True

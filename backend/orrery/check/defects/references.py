@@ -26,7 +26,7 @@ from orrery.scheduler.causes.similar import meant
 from orrery.userland.resolver import is_loopback
 
 _NOT_CALLED = re.compile(r"(?i)[^=]*(origin|cors|redirect|public|external|no_proxy|allowed|advertise|issuer|audience)")
-_FORWARDS = re.compile(r"(?:_pass|\bserver) +(?:[a-z]{4,5}://)?([a-z][-a-z0-9.]{0,252}):(\d{1,5})[/; ]")
+FORWARDS = re.compile(r"(?:_pass|\bserver) +(?:[a-z]{4,5}://)?([a-z][-a-z0-9.]{0,252}):(\d{1,5})[/; ]")
 _PRINTS = re.compile(r"""(?<![^\s;&])(?:echo|printf) (?:"[^"`(]*"|'[^']*'|[^;&|>\n"'`(]){0,200}(?=;|&&|\n)""")
 _DOMAIN = re.compile(r"[a-z]{2,3}|local|internal|cloud|example|test|home|corp|info|tech")
 _IN_EVERY_CLUSTER = ("kubernetes", "kube-dns", "metadata")
@@ -162,7 +162,7 @@ def _upstreams(application: OwnApplication, workload: Object) -> Iterator[tuple[
     names = {each.name: None for each in references_in((template_of(workload) or {})["spec"]) if each.kind != "Secret"}
     for data in (application.document_of(f"{namespace_of(workload)}/ConfigMap/{name}").get("data") for name in names):
         for text in data.values() if isinstance(data, dict) else ():
-            for host, port in _FORWARDS.findall(without_comments(str(text))):
+            for host, port in FORWARDS.findall(without_comments(str(text))):
                 yield f"{spec_path(workload)}.volumes", NamedAddress(host, int(port))
 
 

@@ -15,13 +15,13 @@ LEAST_MEMORY, LEAST_JVM_MEMORY = 8 << 20, 128 << 20
 LEAST_MILLICPU, LEAST_JVM_MILLICPU = 10, 250
 MOST_HEAP_PERCENT = 90
 _SIZE = r"(?P<count>\d{1,15}) ?(?P<unit>[kmgKMG]?)(?:i?[bB])?\b"
-_MEMORY_SETTINGS = (  # each with the unit of a bare number
+MEMORY_SETTINGS = (  # each with the unit of a bare number
     (re.compile(rf"(?:-Xm[xs]|MaxHeapSize=|MAX_HEAP_SIZE=|--maxmemory[= ]|shared_buffers=|pool[-_]size=){_SIZE}"), "b"),
     (re.compile(rf"(?:--max[-_]old[-_]space[-_]size[= ]|memcached -m ){_SIZE}"), "m"),
 )
-_HEAP_PERCENT = re.compile(r"MaxRAMPercentage=(\d{1,3})")
-_COPIES = re.compile(r"(?i)(?<![\w.-])[\w.-]{0,60}replication[-_.]factor[= ]1\b")
-_JVM = re.compile(r"\bjava |-Xm[xs]\d|\b(?:JAVA|JVM|SPRING)_")
+HEAP_PERCENT = re.compile(r"MaxRAMPercentage=(\d{1,3})")
+COPIES = re.compile(r"(?i)(?<![\w.-])[\w.-]{0,60}replication[-_.]factor[= ]1\b")
+JVM = re.compile(r"\bjava |-Xm[xs]\d|\b(?:JAVA|JVM|SPRING)_")
 _PORT_VARIABLES = {
     "cp-kafka": "kafka", "cp-schema-registry": "schema-registry", "n8n": "n8n", "openldap": "ldap",
     "vllm-openai": "vllm",
@@ -53,7 +53,7 @@ def program_settings(field: UsedField) -> Remark:
 def few_copies(field: UsedField) -> Remark:
     """Notes a store that has several Pods but keeps only one copy of some data."""
     is_replicated = field.owner.kind == "StatefulSet" and dig(field.owner.document, "spec", "replicas", default=1) > 1
-    if not is_replicated or not (found := _COPIES.search(settings_of(field.container))):
+    if not is_replicated or not (found := COPIES.search(settings_of(field.container))):
         return None
     return localized(
         "with {setting}, some data may exist on only one Pod, but its Pods were assumed to be interchangeable",
@@ -108,8 +108,8 @@ def memory_limit(field: UsedField) -> Remark:
     if not quantity.is_valid(limit := field.value.get("memory")) or not (size := quantity.units(limit)):
         return None
     settings, name = settings_of(field.container), field.container_name or field.owner.name
-    too_large = [found[0] for found in _HEAP_PERCENT.finditer(settings) if int(found[1]) > MOST_HEAP_PERCENT] + [
-        found[0].strip() for pattern, unit in _MEMORY_SETTINGS for found in pattern.finditer(settings)
+    too_large = [found[0] for found in HEAP_PERCENT.finditer(settings) if int(found[1]) > MOST_HEAP_PERCENT] + [
+        found[0].strip() for pattern, unit in MEMORY_SETTINGS for found in pattern.finditer(settings)
         if int(found["count"]) * 1024 ** "bkmg".index(found["unit"].lower() or unit) * 100 > size * MOST_HEAP_PERCENT
     ]
     if too_large:
@@ -118,7 +118,7 @@ def memory_limit(field: UsedField) -> Remark:
             "{name} 컨테이너의 설정은 {setting}인데 메모리 제한이 {limit}여서 부하가 걸리면 OOM으로 종료될 수 있습니다",
             name=name, setting=too_large[0], limit=limit,
         )
-    if size < (LEAST_JVM_MEMORY if _JVM.search(settings) else LEAST_MEMORY):
+    if size < (LEAST_JVM_MEMORY if JVM.search(settings) else LEAST_MEMORY):
         return localized(
             "the memory limit of {name} is only {limit}, which may be too little for its program to start",
             "{name}의 메모리 제한이 {limit}에 불과해 프로그램이 시작되지 못할 수 있습니다", name=name, limit=limit,
@@ -141,7 +141,7 @@ def cpu_limit(field: UsedField) -> Remark:
     """Notes a CPU limit, and singles out one that may throttle a container until its liveness probe fails."""
     if not quantity.is_valid(limit := field.value.get("cpu")):
         return None
-    least = LEAST_JVM_MILLICPU if _JVM.search(settings_of(field.container)) else LEAST_MILLICPU
+    least = LEAST_JVM_MILLICPU if JVM.search(settings_of(field.container)) else LEAST_MILLICPU
     if "livenessProbe" not in field.container or not 0 < quantity.milli(limit) < least:
         return _LIMITS
     return localized(

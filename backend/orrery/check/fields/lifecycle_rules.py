@@ -28,7 +28,7 @@ _HARMLESS = re.compile(
     r"find|tail|id|true|test|fi|done|for|\[\[?|:|\w+=.*"
 )
 _KEYWORDS = ("if", "then", "else", "elif", "do", "while", "!", "exec")
-_WAITS = re.compile(r"(?i)(?<![a-z])(?:until|while|a?wait|curl|wget|nc|nslookup|kubectl|git|pg_isready)(?![a-z])")
+WAITS = re.compile(r"(?i)(?<![a-z])(?:until|while|a?wait|curl|wget|nc|nslookup|kubectl|git|pg_isready)(?![a-z])")
 _SIMULATED_IMAGES = ("busybox", "alpine", "curl")
 _BEFORE_HOST = re.compile(r"(?: -h ?|\b(?:nc|nslookup|ping|curl|wget)(?: -\S{1,20}(?: \d{1,4}(?= ))?){0,6} )(?=[a-z])")
 _DEEP_HEALTH = re.compile(r"(?i)[-/_=?](?:db|database|deep|deps|dependencies|upstreams?)\b|/_cluster/health(?!.*local)")
@@ -55,7 +55,7 @@ def _programs_in(command: Sequence[str]) -> list[str]:
 def _is_harmless(command: Sequence[str]) -> bool:
     """Returns whether a command does nothing but prepare files or sleep."""
     programs = _programs_in(command)
-    return bool(programs) and all(map(_HARMLESS.fullmatch, programs)) and not _WAITS.search(_script_in(command))
+    return bool(programs) and all(map(_HARMLESS.fullmatch, programs)) and not WAITS.search(_script_in(command))
 
 
 def _called_service(field: UsedField, command: str) -> str:
@@ -69,7 +69,7 @@ def init_container(field: UsedField) -> Remark:
     if container.get("restartPolicy") == "Always" or _is_harmless(command_of(container)):
         return None
     line = " ".join(command_of(container))[:MOST_TEXT]
-    waits = _WAITS.search(f"{name} {program_of(container)} {line}")
+    waits = WAITS.search(f"{name} {program_of(container)} {line}")
     is_simulated = program_of(container) in _SIMULATED_IMAGES and _called_service(field, settings_of(container))
     is_proven = not waits if field.owner.is_exported else is_simulated  # in a dump, it has succeeded before
     if is_proven:

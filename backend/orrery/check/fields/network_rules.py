@@ -16,12 +16,12 @@ from orrery.machinery.objects import dig, key_of
 from orrery.run.facts.traffic.named_services import addresses_in, services_at
 
 NODE_PORTS = range(30_000, 32_768)
-_LOOPBACK_SETTING = re.compile(
+LOOPBACK_SETTING = re.compile(
     r"(?im)(?:(?<!\S)(?:-b|--?(?:(?:web|http|server)[-.])?(?:host|bind|listen|addr|address|ip)(?:[-_](?:addr|address|ip))?"
     r"|runserver)[= ]|^(?:(?:server|http|app|uvicorn|flask_run)_)?(?:host|bind|listen|addr|address|aspnetcore_urls)"
     r"(?:_(?:addr|address|host))?=)(?:http://)?(?:127\.0\.0\.1|localhost|\[::1\])(?::(?P<port>\d{1,5}))?(?![\w.,:])"
 )
-_RESOLVES_ONCE = re.compile(r"nginx|openresty|haproxy")
+RESOLVES_ONCE = re.compile(r"nginx|openresty|haproxy")
 _UPSTREAM = re.compile(r"\b(?:\w{1,10}_pass|server) [^;{\n]{1,300}")
 _RESOLVES_AGAIN = re.compile(r"\$| resolve(?:rs)?\b")  # a variable, or an option of the server
 _TOPOLOGY_ANNOTATIONS = ("service.kubernetes.io/topology-mode", "service.kubernetes.io/topology-aware-hints")
@@ -89,7 +89,7 @@ def shared_port(field: UsedField) -> Remark:
 
 def loopback_server(field: UsedField) -> Remark:
     """Notes a container that receives a Service's requests, but seems to listen only on the loopback address."""
-    for found in _LOOPBACK_SETTING.finditer(settings_of(field.container)):
+    for found in LOOPBACK_SETTING.finditer(settings_of(field.container)):
         ports = [port for each in field.input.services_of(field.owner) for port in each["spec"].get("ports", ())]
         targets = [port.get("targetPort") or port.get("port") for port in ports]
         served = [
@@ -124,7 +124,7 @@ def without_cluster_dns(field: UsedField) -> Remark:
 
 def stale_addresses(field: UsedField) -> Remark:
     """Notes a proxy that looks up a headless Service only once, although its addresses change with its Pods."""
-    if not _RESOLVES_ONCE.search(program_of(field.container)):
+    if not RESOLVES_ONCE.search(program_of(field.container)):
         return None
     text = re.sub(r"#.*", "", field.input.configuration_of(field.owner))
     if re.search(r"default-server .{0,300}resolvers ", text):

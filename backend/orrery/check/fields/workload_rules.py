@@ -17,7 +17,7 @@ _OPT_OUTS = {
     "cluster-autoscaler.kubernetes.io/safe-to-evict": "false", "karpenter.sh/do-not-disrupt": "true",
     "karpenter.sh/do-not-evict": "true",
 }
-_NEEDS_PEERS = re.compile(
+NEEDS_PEERS = re.compile(
     r"endpoint health|_cluster/health|cluster[ _]?(?:info|status|state)|wsrep|quorum|ready=1|/status/leader|"
     r"rabbitmq\S{0,20} (?:-q )?(?:check_|node_health)|zkServer\.sh status"
 )
@@ -65,7 +65,7 @@ def ordered_peers(field: UsedField) -> Remark:
         return None
     tests = " ".join(handler_command(each) + dig(each, "httpGet", "path", default="") for each in probes)
     names_peer = f"{field.owner.name}-1." in field.input.configuration_of(field.owner)
-    if _NEEDS_PEERS.search(tests) or (names_peer and tests.strip()):
+    if NEEDS_PEERS.search(tests) or (names_peer and tests.strip()):
         return localized(
             "with podManagementPolicy: OrderedReady, a full restart deadlocks if the first Pod needs its peers to "
             "pass its readinessProbe",

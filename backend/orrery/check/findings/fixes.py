@@ -10,6 +10,7 @@ from orrery.check.defects.workloads import killed_at_start
 from orrery.check.findings.diffs import diff_of
 from orrery.check.findings.symptoms import Symptom, budgets_of
 from orrery.check.input.application import OwnApplication
+from orrery.check.input.secrets import NUMBERED
 from orrery.check.input.storage import claims_named_by
 from orrery.check.report import SuggestedFix
 from orrery.check.settled_cluster import ClusterChange
@@ -366,13 +367,26 @@ def startup_probe_fix(application: OwnApplication, workload: PlacedWorkload) -> 
     if workload.is_pod or (killed := killed_at_start(application, workload)) is None:
         return None
     container, probe, startup_ns = killed
-    handler = {kind: container[probe][kind] for kind in HANDLERS if kind in container[probe]}
+    if (handler := _startup_handler(container, probe)) is None:
+        return None
     patient = {**handler, "periodSeconds": 10, "failureThreshold": ceil(2 * startup_ns / (10 * SECOND))}
     pod = {"containers": [{"name": container["name"], "startupProbe": patient}]}
     patch = _patch(workload.document, spec={"template": {"spec": pod}})
     title = localized("Use a startupProbe that waits long enough", "충분히 기다리는 startupProbe 사용")
     diff = diff_of(application.document_of(workload.key), patch)
     return SuggestedFix(title, ClusterChange(patches=(patch,)), (patch,), (*diff,))
+
+
+def _startup_handler(container: Object, probe: str) -> Document | None:
+    """Returns the test that a patch gives a startup probe. A test with placeholders cannot be copied into the user's
+    manifests, so the probe then keeps its own, or waits for the port. Returns None if there is no port."""
+    handler = {kind: container[probe][kind] for kind in HANDLERS if kind in container[probe]}
+    if not NUMBERED.search(str(handler)):
+        return handler
+    if probe == "startupProbe":
+        return {}
+    port = dig(handler, "httpGet", "port") or dig(container, "ports", 0, "containerPort")
+    return {"tcpSocket": {"port": port}} if port else None
 
 
 def _waiting(container: Object, seconds: int) -> Document:

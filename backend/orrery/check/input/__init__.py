@@ -5,7 +5,8 @@
     places               locations in the input, and the treatment of what is there
     documents            the objects in the files, each with its file and line
     files/               the rules for manifests, charts, kustomizations, templates and dumps
-    given_objects        the decoded objects; `secrets` has redacted them and `old_versions` has converted them
+    given_objects        the decoded objects; `old_versions` has converted them
+    redaction/           the replacement of all values that nothing reads; `secrets` decodes and encodes Secrets
     release_namespace    the namespace of objects that name none
     kinds                what an object's kind says about its treatment, and misspelt kinds
     settings             the Check document; `programs` applies its start-up times

@@ -4,8 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from orrery.check.input.application import OwnApplication
-from orrery.check.input.documents import GivenObject, ObjectOrigin, SourceText, UnusableInput, read_texts
-from orrery.check.input.secrets import Scrubber
+from orrery.check.input.documents import GivenObject, ObjectOrigin, SourceText, UnusableInput
 from orrery.machinery.objects import Document, dig, uid_of
 from orrery.machinery.patch import STRATEGIC_MERGE_PATCH, PatchError, apply
 from orrery.records.checks import FixToApply
@@ -23,9 +22,8 @@ def has_patches(source: SourceText) -> bool:
     return source.text.lstrip().startswith(PATCHES_BEGIN.partition("\n")[0])
 
 
-def saved_fixes(sources: Sequence[SourceText]) -> list[FixToApply]:
-    """Reads saved patches. Raises UnusableInput."""
-    patches = tuple(Scrubber((), ()).scrubbed(each.document) for each in read_texts(sources).objects)
+def saved_fixes(patches: tuple[Document, ...]) -> list[FixToApply]:
+    """Returns the fix that consists of some saved patches, if there are any."""
     return [FixToApply(patches=patches, running=patches, nodes_like=())] if patches else []
 
 

@@ -8,14 +8,10 @@ from orrery.check.input.documents import GivenObject
 from orrery.check.input.kinds import misspelling_in
 from orrery.check.input.old_versions import RemovedVersion, converted, removed_version
 from orrery.check.input.places import CoverageEntry
-from orrery.check.input.pod_specs import (
-    repositories_in,
-    template_of,
-)
+from orrery.check.input.redaction.redactor import Redactor
 from orrery.check.input.release_namespace import guessed_namespace
-from orrery.check.input.secrets import Scrubber
 from orrery.kernel import localized
-from orrery.machinery.objects import Document, Object, dig, uid_of
+from orrery.machinery.objects import Document, dig, uid_of
 from orrery.machinery.resources import by_kind
 from orrery.machinery.wire import StatusError
 from orrery.machinery.writing import schema
@@ -23,31 +19,36 @@ from orrery.node.policies.rules import parse_policy
 from orrery.run.trials.actions import key_with_kind
 
 
-def with_objects(application: OwnApplication, found: Sequence[GivenObject]) -> OwnApplication:
+def in_present_version(written: Document) -> Document:
+    """Returns an object without its bookkeeping, and converted if its API version has been removed."""
+    obj = _without_bookkeeping(written)
+    old = removed_version(obj)
+    return obj if old is None else converted(obj, old.present) or obj
+
+
+def with_objects(application: OwnApplication, found: Sequence[GivenObject], redactor: Redactor) -> OwnApplication:
     """Returns the application with these objects, and with whatever is wrong with them."""
-    decoded = _decoded(application, found)
+    redacted = [
+        (GivenObject(redactor.redacted(in_present_version(obj)), origin), removed_version(obj)) for obj, origin in found
+    ]
+    decoded = _decoded(application, redacted)
     if not (namespace := guessed_namespace(decoded, found)):
         return decoded
-    return _decoded(replace(application, usual_namespace=namespace), found).assuming(localized(
+    return _decoded(replace(application, usual_namespace=namespace), redacted).assuming(localized(
         "Objects without a namespace were placed in {namespace}, because the rest of the input points there.",
         "네임스페이스가 없는 오브젝트는 나머지 입력이 가리키는 {namespace}에 두었습니다.", namespace=namespace,
     ))
 
 
-def _decoded(application: OwnApplication, found: Sequence[GivenObject]) -> OwnApplication:
-    """Decodes each object. If one is defined several times, the last definition is used."""
+def _decoded(
+    application: OwnApplication, found: Sequence[tuple[GivenObject, RemovedVersion | None]]
+) -> OwnApplication:
+    """Decodes each object, which comes with the removed version that it was written in. If one is defined several
+    times, the last definition is used."""
     given, invalid, unknown = dict[str, GivenObject](), dict[str, str](), dict[str, list[str]]()
     removed, earlier = dict[str, RemovedVersion](), list[tuple[str, GivenObject]]()
-    names = (str(dig(each.document, "metadata", field)) for each in found for field in ("name", "namespace"))
-    harmless = dict.fromkeys(part for name in names for part in (name, *name.split("-")))
-    for template in filter(None, (_template(each.document) for each in found)):
-        harmless |= dict.fromkeys(name.rpartition("/")[2] for name in repositories_in(template["spec"]))
-    scrubber = Scrubber((each.document for each in found if each.document["kind"] == "Secret"), harmless)
-    for each in found:
-        obj = _without_bookkeeping(each.document)
-        old = removed_version(obj)
-        present = obj if old is None else converted(obj, old.present)
-        obj = scrubber.scrubbed(present or obj)
+    for each, old in found:
+        obj = {**each.document, "metadata": {**each.document["metadata"]}}
         resource, metadata = by_kind(obj["apiVersion"], obj["kind"]), obj["metadata"]
         metadata["name"] = metadata.get("name") or f"{metadata['generateName']}1"
         namespace = metadata.pop("namespace", None)
@@ -81,7 +82,7 @@ def _decoded(application: OwnApplication, found: Sequence[GivenObject]) -> OwnAp
 def _superseded(key: str, earlier: GivenObject, last: GivenObject) -> CoverageEntry:
     """Accounts for a definition that a later one with the same name replaces."""
     place = earlier.origin.place_of()
-    if earlier.document == last.document:
+    if _compared(earlier.document) == _compared(last.document):
         reason = localized("it repeats another definition", "다른 정의와 내용이 같습니다")
         return CoverageEntry(key, "irrelevant", reason, place)
     return CoverageEntry(key, "not-checked", localized(
@@ -91,11 +92,9 @@ def _superseded(key: str, earlier: GivenObject, last: GivenObject) -> CoverageEn
     ), place)
 
 
-def _template(obj: Object) -> Object | None:
-    """Returns a template with just the images of an object whose fields may have the wrong types."""
-    containers = dig(template_of(obj) if isinstance(obj.get("spec"), dict) else None, "spec", "containers")
-    images = [dig(each, "image") for each in containers] if isinstance(containers, list) else []
-    return {"spec": {"containers": [{"image": each} for each in images if isinstance(each, str)]}}
+def _compared(obj: Document) -> Document:
+    """Returns what tells two definitions apart. Of a Secret, only the keys matter to the check."""
+    return {**obj, "data": sorted(obj.get("data") or ())} if obj["kind"] == "Secret" else obj
 
 
 def _without_bookkeeping(obj: Document) -> Document:

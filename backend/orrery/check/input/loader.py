@@ -13,7 +13,7 @@ from orrery.check.input.applied_fixes import (
 )
 from orrery.check.input.clusters import check_size, with_cluster
 from orrery.check.input.documents import GivenObject, SourceText, UnusableInput, read_texts
-from orrery.check.input.given_objects import with_objects
+from orrery.check.input.given_objects import in_present_version, with_objects
 from orrery.check.input.kinds import unread_kind
 from orrery.check.input.placeholders import placeholders_for
 from orrery.check.input.places import CoverageEntry, FilePlace
@@ -26,6 +26,7 @@ from orrery.check.input.pod_specs import (
     template_of,
 )
 from orrery.check.input.programs import with_defined_images, with_patient_probes, with_startups
+from orrery.check.input.redaction.redactor import Redactor
 from orrery.check.input.routes import routes_in
 from orrery.check.input.selection import SelectedObjects, select_objects
 from orrery.check.input.service_annotations import annotate_services
@@ -56,7 +57,7 @@ def prepare(
                 yield source
 
     reading = read_texts(manifests())
-    applied = (*saved_fixes(saved), *applied)
+    patches = [each.document for each in read_texts(saved).objects]
     checks, images, found, unread = _by_purpose(reading.objects)
     check_size([each.document for each in found])
     application = OwnApplication(
@@ -64,7 +65,11 @@ def prepare(
         files=(*reading.files, *(CoverageEntry(each.name, "checked", "", FilePlace(each.name, 1)) for each in saved)),
         unchecked_paths=(*reading.unchecked,), not_given=(*unread,),
     )
-    application = with_patched_manifests(with_objects(application, found), applied)
+    definitions = map(str, (*(each.document for each in images), *application.config.images.catalogue))
+    redactor = Redactor([*(in_present_version(obj) for obj, _ in found), *patches], definitions)
+    application = with_objects(application, found, redactor)
+    applied = (*saved_fixes((*map(redactor.redacted, patches),)), *applied)
+    application = with_patched_manifests(application, applied)
     check_acceptances(application.settings, application.given)
     application, selected = select_objects(application, reading.kinds)
     if not any(obj["kind"] in WORKLOAD_KINDS for obj in selected.main):

@@ -69,5 +69,6 @@ def _placeholder(kind: str, namespace: str, name: str, keys: list[str]) -> Docum
     if kind == "PriorityClass":
         return {**obj, "apiVersion": "scheduling.k8s.io/v1", "value": max(map(int, keys))}
     if kind in ("ConfigMap", "Secret"):
-        obj["data"] = secret_data(keys) if kind == "Secret" else dict.fromkeys(keys, PLACEHOLDER)
+        data = dict.fromkeys(keys, PLACEHOLDER)
+        obj["data"] = secret_data(data) if kind == "Secret" else data
     return obj

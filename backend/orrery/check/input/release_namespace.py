@@ -54,7 +54,8 @@ def _by_addresses(
 ) -> Iterator[str]:
     """Yields the namespaces in addresses such as db.shop.svc, where db is a Service without a namespace."""
     secrets = (value for obj, _ in found if obj["kind"] == "Secret" for _, value in values_of(obj))
-    for text in (each for each in (*map(str, bare.values()), *secrets) if ".svc" in each):
+    written = (str(obj) for obj, _ in found if f"default/{obj['kind']}/{dig(obj, 'metadata', 'name')}" in bare)
+    for text in (each for each in (*written, *secrets) if ".svc" in each):
         for name, namespace in _FULL_NAME.findall(text):
             is_elsewhere = namespace != "default" and f"{namespace}/Service/{name}" in objects
             is_alias = dig(bare.get(f"default/Service/{name}"), "spec", "externalName")

@@ -46,6 +46,11 @@ def routes_in(objects: Mapping[str, Object], usual_namespace: str) -> dict[str, 
     return routes
 
 
+def is_route(obj: Object) -> bool:
+    """Tells whether an object is of a kind that forwards to Services."""
+    return (obj["apiVersion"].partition("/")[0], obj["kind"]) in _BACKENDS
+
+
 def port_of(backend: RouteBackend, service: Object) -> Object | None:
     """Returns the port of a Service that a backend asks for."""
     ports = dig(service, "spec", "ports", default=())

@@ -17,7 +17,7 @@ from orrery.run.trials.services import LEAST_READY, MEMBER_LABELS
 
 # By the last part of the image's name. The first stores always need a majority; the others do in some configurations.
 _MAJORITY = re.compile(r"etcd|(cp-|kubernetes-)?zookeeper|clickhouse-keeper|consul(-enterprise)?|cockroach|rqlite|pd")
-_NO_MEMBER = re.compile(r"grpc-proxy|gateway start|start-single-node|connect-distributed|\bmongos\b")
+NO_MEMBER = re.compile(r"grpc-proxy|gateway start|start-single-node|connect-distributed|\bmongos\b")
 _MAY_NEED_MAJORITY = re.compile(
     r"(cp-)?kafka|redpanda|rabbitmq|nats|vault(-enterprise)?|openbao|elasticsearch|opensearch|cassandra|scylla|minio|"
     r"mongo|.*mongodb(-community-server|-sharded)?|.*galera|percona-xtradb-cluster|(redis|valkey)-(sentinel|cluster)|"
@@ -28,7 +28,7 @@ _MAY_NEED_MAJORITY = re.compile(
 def quorum_store_in(workload: Object) -> str:
     """Returns the name of the store that a workload runs, if it is one that may need a quorum."""
     containers = dig(template_of(workload), "spec", "containers", default=())
-    containers = [each for each in containers if not _NO_MEMBER.search(command_line(each))]
+    containers = [each for each in containers if not NO_MEMBER.search(command_line(each))]
     names = (each.rpartition("/")[2] for each in repositories_in({"containers": containers}))
     first, *others = *names, ""
     candidates = (first, *(name for name in others if name not in ("consul", "vault")))  # these also run as agents

@@ -10,7 +10,7 @@ from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import IMMUTABLE, by_rule, forbidden, invalid, required, too_long
 from orrery.machinery.wire import StatusCause
 
-_ANNOTATIONS_LIMIT_BYTES = 256 * 1024
+ANNOTATIONS_LIMIT_BYTES = 256 * 1024
 _ORPHAN, _FOREGROUND = "orphan", "foregroundDeletion"
 _TEMPLATE_METADATA = ("annotations", "labels")
 _OWN_FINALIZERS = ("kubernetes", _ORPHAN, _FOREGROUND)
@@ -92,7 +92,7 @@ def annotation_causes(given: Mapping[str, str], field: str) -> list[StatusCause]
     for key, value in given.items():
         causes += [invalid(field, key, problem) for problem in names.qualified(key.lower())]
         size_bytes += len(key.encode()) + len(value.encode())
-    return [*causes, too_long(field, _ANNOTATIONS_LIMIT_BYTES)] if size_bytes > _ANNOTATIONS_LIMIT_BYTES else causes
+    return [*causes, too_long(field, ANNOTATIONS_LIMIT_BYTES)] if size_bytes > ANNOTATIONS_LIMIT_BYTES else causes
 
 
 def of_template(metadata: Mapping[str, Any], path: str) -> list[StatusCause]:

@@ -13,14 +13,14 @@ MEMBER_OF = "orrery.dev/member-of"  # on a Service for one member of a store: th
 MOST_TEXT = 64 << 10  # characters of one variable or file that are searched
 _HOST = r"[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?"
 _END = r"(?![-\w.])"
-_SETTING = r"(?i:(?:host|hostname|addr|address|url|uri|server|service|endpoint|broker|upstream|backend)e?s?)"
+SETTING = r"(?i:(?:host|hostname|addr|address|url|uri|server|service|endpoint|broker|upstream|backend)e?s?)"
 _PORT = r"(?![^\s/@]{0,200}@)(?P<port>:(?:\d{1,5}(?![\d$]))?)?"  # what stands before an @ is a login
 # A bare word is an address only after the name of such a setting: MYSQL_DATABASE=wordpress names no Service.
 _ADDRESSES = (
     re.compile(rf"(?:(?P<scheme>\bhttps?:)?//|@)(?P<host>{_HOST}){_END}{_PORT}"),
     re.compile(rf"(?<![-\w./])(?P<host>{_HOST})(?P<port>:\d{{2,5}})(?![-\w.@$])"),
     re.compile(rf"(?:(?<=\._tcp\.)|(?<![-\w.]))(?P<host>{_HOST}\.svc)(?![-\w])"),
-    re.compile(rf"""{_SETTING}["']?[=: ]{{1,8}}["']?(?P<host>{_HOST}){_END}"""),
+    re.compile(rf"""{SETTING}["']?[=: ]{{1,8}}["']?(?P<host>{_HOST}){_END}"""),
 )
 _VARIABLE = re.compile(r"\$[({]?([A-Z0-9_]{1,63})_SERVICE_HOST\b")  # the kubelet sets it to the Service's address
 _SCRIPT = re.compile(r"\b(?:b?a|da)?sh(?: -\w{1,9}){0,3} -\w{0,5}c")
