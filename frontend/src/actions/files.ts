@@ -1,12 +1,19 @@
 /** What all of the page's file choosers share. */
 import { posting, serverUrl } from '../backends/backend';
 import { backend } from '../backends/current';
+import { decodeOthersWith } from '../model/textFile';
 import { ApiError, serverFile } from '../state/api';
 import { toasts } from '../state/toasts.svelte';
 import { t } from '../text/index.svelte';
 import type { TextFileRequest } from '../wire';
 
 const NOT_TEXT = 422;
+
+/** Sets up the reading and choosing of files, for the page and for the presenter's window. */
+export function setUpFiles(): void {
+  decodeOthersWith(decodeInBackend);
+  window.addEventListener('click', forgetChosenFiles, { capture: true });
+}
 
 /** Has the backend decode a file. The caller reports a file that is not text; any other obstacle is reported here. */
 export async function decodeInBackend(file: Blob): Promise<string | undefined> {
