@@ -11,6 +11,7 @@ import { mount } from 'svelte';
 import App from './app/App.svelte';
 import { file } from './backends/current';
 import { settings } from './settings/settings.svelte';
+import { setUpFiles } from './actions/files';
 import { teaching } from './actions/teaching.svelte';
 
 const target = document.getElementById('app');
@@ -19,6 +20,7 @@ if (!target) throw new Error('the page shell has no element with the id "app"');
 // Must come first: otherwise everything would be drawn twice, first with the wrong language and size.
 settings.start();
 settings.apply();
+setUpFiles();
 
 /** Replaces the prerendered frame and mounts the page without a repaint in between. */
 const show = () => {
