@@ -25,6 +25,7 @@ const KNOW_THE_KIND = [
   'app/App.svelte',
   'app/TopBar.svelte',
   'app/access/JoinDialog.svelte',
+  'app/access/browserWork.ts',
   'views/exercises/MoveButton.svelte',
 ];
 

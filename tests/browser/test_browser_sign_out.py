@@ -121,6 +121,7 @@ def test_the_next_student_finds_nothing_in_any_tab(chromium, server, presenter, 
         expect(page.get_by_test_id("code-dialog")).to_contain_text("You were signed out")
         page.keyboard.press("Escape")
         expect(page.get_by_test_id("exercises-view")).to_be_hidden()
+        expect(page.locator("[data-testid^=save-orrery]")).to_have_count(0)
         enter(page, code(new))
         assert ("bos-command" in page.evaluate(STORED)) == is_kept
 
@@ -141,10 +142,10 @@ def test_work_in_the_browsers_cluster_is_sent_before_it_is_removed(chromium, ser
     code = new_code(presenter, "73")
     page.get_by_test_id("code-dialog").wait_for()
     page.reload()
-    assert "done=yes" in saved(page, "orrery.hand-in.json")
     enter(page, code)
     page.get_by_test_id("sign-out").click()
     expect(page.get_by_test_id("not-sent")).to_be_visible()
+    assert "done=yes" in saved(page, "orrery.hand-in.json")
     assert not is_passed() and page.evaluate("indexedDB.databases()")
 
     page.unroute("**/api/browser/report")

@@ -116,8 +116,10 @@ def test_a_class_is_taught_killed_resumed_and_graded(tmp_path, monkeypatch):
         post(presenter, "control", action="pause")  # under Wine, even an idle run takes much of a core
         branch_and_delete(presenter, folder / "data/orrery/runs")
         assert "open on another" in server.cli("runs", "delete", run_of(presenter, "main")).stderr
+        lesson = presenter.http.get("/api/lessons").json()["lessons"][0]["id"]
+        presenter.send("release", id=lesson)
         save_as_powershell_does(folder / HAND_IN, solve_and_hand_in(student))
-        presenter.send("start", id=presenter.http.get("/api/lessons").json()["lessons"][0]["id"])
+        presenter.send("start", id=lesson)
         assert presenter.arrive(0)["question"]["phase"] == "voting" and student.vote(1).is_success
         post(presenter, "control", action="play")
         post(presenter, "fault", fault="crash-host", host="worker-2")

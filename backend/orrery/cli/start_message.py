@@ -66,7 +66,7 @@ def _tell_lessons(options: ServerOptions) -> None:
         if warning := public_tasks_warning(lesson):
             click.echo(f"{in_both(lesson.title).en}: {warning}", err=True)
     if options.is_class and any(lesson.exam for lesson in options.lessons):
-        click.echo("Students can start your exam once you open it in the presenter window (press W).", err=True)
+        click.echo("Students can start your exam once you open it under Learn, Exercises, Class progress.", err=True)
 
 
 def tell_presenter(options: ServerOptions, secret: str) -> str:

@@ -65,7 +65,7 @@ export function watchBrowserData(): void {
 /** Views store their state at any time, some of them while the page unloads. Returns the real method. */
 function stopWriting(): Storage['setItem'] {
   const { setItem } = Storage.prototype;
-  Storage.prototype.setItem = () => {};
+  Storage.prototype.setItem = () => undefined;
   return setItem;
 }
 

@@ -42,7 +42,7 @@ class LessonReleases:
             self._library.find(lesson_id)
             raise ValueError(localized(
                 "this lesson is always open: only your own lessons in a class can be released or withdrawn",
-                "항상 공개되는 수업입니다. 공개 여부는 강의실 모드에서 직접 만든 수업만 바꿀 수 있습니다.",
+                "항상 공개되는 수업입니다. --class로 시작한 서버에서 직접 만든 수업만 공개 여부를 바꿀 수 있습니다.",
             ))
         others = [each for each in self._state.released if each != lesson_id]
         self._state.released = [*others, lesson_id] if is_released else others

@@ -4,12 +4,11 @@
   import Icon from '../../parts/Icon.svelte';
   import { attempt } from '../../actions/actions';
   import { download } from '../../actions/download';
-  import { inClass } from '../../backends/current';
   import { storedEntries, storedStudent } from '../../model/browserData';
   import { access } from '../../state/access.svelte';
   import { t } from '../../text/index.svelte';
   import { learner } from '../../views/course/learner.svelte';
-  import { askOtherTabs, workText } from './browserWork';
+  import { askOtherTabs, clusters, workText } from './browserWork';
 
   const { hasUnsent }: { hasUnsent: boolean } = $props();
   let entries = $state.raw(storedEntries());
@@ -19,18 +18,18 @@
   const name = access.view.name || storedStudent();
   const files = $derived([
     ...(hasUnsent
-      ? [{ title: t('class.save.attempts'), file: 'orrery.hand-in.json', text: () => inClass!.handIn(name) }]
+      ? [{ title: t('class.save.attempts'), file: 'orrery.hand-in.json', text: () => clusters!.handIn(name) }]
       : []),
     ...(progress.done.length + progress.missed.length > 0
       ? [{ title: t('class.save.progress'), file: 'orrery-progress.json', text: async () => JSON.stringify(progress) }]
       : []),
     ...(texts ? [{ title: t('class.save.texts'), file: 'orrery-texts.txt', text: async () => texts }] : []),
-    ...(inClass?.branches ?? [])
+    ...(clusters?.branches ?? [])
       .filter(({ is_private }) => !is_private)
       .map(({ id, name }) => ({
         title: t('class.save.branch', { name }),
         file: 'orrery-run.json',
-        text: () => inClass!.runFile(id),
+        text: () => clusters!.runFile(id),
       })),
   ]);
 

@@ -3,12 +3,12 @@
 <script lang="ts">
   import Dialog from '../../parts/Dialog.svelte';
   import { attempt } from '../../actions/actions';
-  import { inClass } from '../../backends/current';
   import { storedStudent } from '../../model/browserData';
   import { api } from '../../state/api';
   import { t } from '../../text/index.svelte';
   import { access } from '../../state/access.svelte';
   import BrowserWork from './BrowserWork.svelte';
+  import { clusters } from './browserWork';
   import { signIn } from './signIn.svelte';
 
   const { isLocked } = $derived(signIn);
@@ -44,7 +44,8 @@
     <p class={['leading-wide', { muted: !isLocked }]}>{isLocked ? t(access.view.needs_code ? 'class.signedOut' : 'class.leftBehind') : t('class.codeWhy')}</p>
     {#if !isLocked || access.view.needs_code}<label class="grid gap-4 weight-600">{t('class.code')}<input class="mono" bind:value={code} required maxlength="40" autocomplete="off" autocapitalize="characters" spellcheck="false" data-testid="code" /></label>{/if}
     {#if wrong}<p class="notice red" role="alert">{wrong}</p>{/if}
-    {#if storedStudent()}<BrowserWork hasUnsent={inClass?.wasUsed ?? false} />{/if}
+    <!-- The person at a locked page may be the next student, so saving needs the code, unless the class has none. -->
+    {#if storedStudent() && !(isLocked && access.view.needs_code)}<BrowserWork hasUnsent={clusters?.wasUsed ?? false} />{/if}
   </form>
   {#snippet actions()}
     {#if isLocked}<button class="button" data-testid="remove-work" onclick={() => signIn.removeData()}>{t('class.removeWork')}</button>

@@ -3,11 +3,11 @@
   import { onMount } from 'svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { attempt } from '../../actions/actions';
-  import { inClass } from '../../backends/current';
   import { access } from '../../state/access.svelte';
   import { api } from '../../state/api';
   import { t } from '../../text/index.svelte';
   import BrowserWork from './BrowserWork.svelte';
+  import { clusters } from './browserWork';
   import { signIn } from './signIn.svelte';
 
   let sending = $state<'busy' | 'done' | 'failed'>('busy');
@@ -16,7 +16,7 @@
 
   async function send(): Promise<boolean> {
     sending = 'busy';
-    sending = await Promise.resolve(inClass?.sendAll()).then(
+    sending = await Promise.resolve(clusters?.sendAll()).then(
       () => 'done' as const,
       () => 'failed' as const,
     );

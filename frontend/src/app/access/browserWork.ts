@@ -1,5 +1,9 @@
 /** The work that exists only in this browser, as texts that a student can save before signing out. */
+import { inClass } from '../../backends/current';
 import { OWN_KEYS, storedEntries } from '../../model/browserData';
+
+/** The student's clusters in this browser; null if they all run on the server. */
+export const clusters = inClass;
 
 type Entry = [key: string, value: string];
 

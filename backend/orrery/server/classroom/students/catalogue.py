@@ -64,8 +64,10 @@ class ExerciseCatalogue(NamedTuple):
         found = (exercises_of(self.exam(exam)) if exam else self.exercises).get(name)
         if found is None:
             raise ValueError(localized(
-                "there is no exercise '{name}' here: if it comes from a lesson file, open that file first",
-                "{name} 실습이 없습니다. 수업 파일에 있는 실습이라면 그 파일을 먼저 여세요.", name=name,
+                "there is no exercise '{name}' here: if it comes from a lesson file, open that file first. In a class, "
+                "the lecturer must also teach or release the lesson",
+                "{name} 실습이 없습니다. 수업 파일에 있는 실습이라면 그 파일을 먼저 여세요. 강의 중에는 강사가 그 "
+                "수업을 진행하거나 공개해야 합니다.", name=name,
             ))
         return found
 

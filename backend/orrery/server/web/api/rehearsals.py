@@ -35,6 +35,7 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
         section, seed = sections[asked.section], manager.seed
         opened.append(await manager.begin_branch(seed, section.config(), section.title.en[:80], scene_name=OF_A_LESSON))
         branch = opened[-1]
+        branch.exercise.is_private = asked.id in lessons.releases.withheld()
         close_soon(manager, branch, KEPT_S)
         if len(opened) > MOST_OPEN:
             close_soon(manager, opened.pop(0), 0.0)
