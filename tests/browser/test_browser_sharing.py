@@ -39,8 +39,7 @@ def test_the_link_and_the_html_file_have_a_secret_only_if_it_is_included(stage: 
     assert stage.server.post("/api/apply", {"text": SECRET})[0] == 200
     stage.pause()
     stage.part("share").click()
-    stage.expect(lambda: "same outcome" in stage.text("share-secrets"))
-    assert "1 Secret value is left out" in stage.text("share-secrets")
+    stage.expect(lambda: re.match("1 Secret value is left out.*same outcome", stage.text("share-secrets").strip()))
     assert b"redacted-1" in link_of(stage) and b"swordfish" not in link_of(stage)
     data = saved_data(stage, tmp_path)
     assert base64.b64encode(b"redacted-1").decode() in data
