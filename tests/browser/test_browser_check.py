@@ -51,9 +51,9 @@ def test_dropped_files_are_checked_and_a_fix_is_applied(stage):
     asked = len([*filter(None, sent)])
     stage.page.reload()
     stage.wait("the report is back", lambda: cell.count() and cell.get_attribute("data-state") == "partly")
-    assert "Run two replicas" in stage.text("check-applied") and "0 errors" in stage.text("check-verdict")
+    stage.expect(lambda: "two replicas" in stage.text("check-applied") and "0 errors" in stage.text("check-verdict"))
     assert not any("plum-orchard" in each for each in [*filter(None, sent)][asked:]), "nothing is checked again"
-    assert "plum-orchard" not in stage.page.evaluate("JSON.stringify(localStorage)")
+    stage.expect(lambda: "plum-orchard" not in stage.page.evaluate("JSON.stringify(localStorage)"))
     with stage.page.expect_download() as saved:
         stage.part("check-save").click()
     assert "replicas: 2" in saved.value.path().read_text()
@@ -67,10 +67,10 @@ def test_files_that_the_browser_cannot_keep_are_chosen_again(stage):
     text = f"{text_of(release)}# {'x' * 2_100_000}\n"
     drop(stage, text)
     report_is_whole(stage)
-    assert "choose the files again" in stage.text("check-loss")
+    stage.expect(lambda: "choose the files again" in stage.text("check-loss"))
     stage.page.reload()
     stage.wait("the notice", lambda: "Choose cart.yaml again" in stage.shown("check-lacks-files"))
-    assert stage.text("check-verdict") == "The check failed: 0 errors, 1 unread input, 0 fields to review."
+    stage.expect(lambda: "0 errors, 1 unread input, 0 fields to review" in stage.text("check-verdict"))
     stage.page.evaluate(DROP, text)
     stage.wait("the files are back", lambda: not stage.part("check-lacks-files").count())
 

@@ -124,7 +124,8 @@ def test_input_that_cannot_be_checked_gives_one_sentence_and_exit_code_2(text, s
 
 @pytest.mark.parametrize(("content", "said"), [
     (None, "cannot be read"), (b"", "redirected to the same file"), (b"{\n<<<<<<< HEAD", "line 2 is not valid JSON"),
-    (b'{"version": "2.1.0"}', "not a report"), (b"[]", "not a report"), (b"\x89PNG\xff", "UTF-8"),
+    (b'{"version": "2.1.0"}', "not a report"), (b"[]", "not a report"),
+    (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "not a text file"),
     (b'{"format": "check/1", "findings": [{}]}', "findings.0.cause"),
 ])
 def test_an_unusable_baseline_is_refused_before_the_input_is_read(content, said, tmp_path, capsys):
