@@ -37,6 +37,6 @@ function base64Of(file: Blob): Promise<string> {
 }
 
 /** Empties a file chooser as it opens. Otherwise the browser would not report that the same file was chosen again. */
-export function forgetChosenFiles({ target }: Event): void {
+function forgetChosenFiles({ target }: Event): void {
   if (target instanceof HTMLInputElement && target.type === 'file') target.value = '';
 }

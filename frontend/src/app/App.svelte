@@ -17,8 +17,6 @@
   import Finder from './finder/Finder.svelte';
   import KeysDialog from './KeysDialog.svelte';
   import { attempt } from '../actions/actions';
-  import { decodeInBackend, forgetChosenFiles } from '../actions/files';
-  import { decodeOthersWith } from '../model/textFile';
   import { openCluster, open as openRun } from '../actions/branches';
   import { dialogs } from '../state/dialogs.svelte';
   import Popups, { loadPopups } from './clicks/Popups.svelte';
@@ -134,7 +132,6 @@
     if (!toasts.items.some((toast) => toast.text === text)) toasts.say(text, true);
   }
 
-  decodeOthersWith(decodeInBackend);
   const hasFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
   /** A file that no view has taken is a hand-in, a course's progress, a manifest or a lesson. */
   function drop(event: DragEvent): void {
@@ -148,7 +145,7 @@
   $effect.pre(() => settings.apply());
 </script>
 
-<svelte:window onkeydown={keyboard} onkeydowncapture={firstKeys} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} onclickcapture={forgetChosenFiles} />
+<svelte:window onkeydown={keyboard} onkeydowncapture={firstKeys} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} />
 
 {#snippet panel()}{#await loadPanel() then { default: Panel }}<Panel />{/await}{/snippet}
 {#snippet faults()}{#await import('./faults/FaultPanel.svelte') then { default: FaultPanel }}<FaultPanel />{/await}{/snippet}
