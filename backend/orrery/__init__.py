@@ -4,4 +4,4 @@ Every component of the cluster runs its real algorithm, in virtual time, on simu
 ARCHITECTURE.md lists the packages and the order in which they may import each other.
 """
 
-__version__ = "1.0.0"
+__version__ = "2.0.0"
