@@ -31,7 +31,11 @@
   });
   /** What an exercise has not allowed, although this view needs it. */
   const need = $derived(needsOf(route.view).find((each) => access.isOwnHere && !access.may(each)));
-  const isOfExam = $derived(route.view === 'exercises' || route.view === 'exercise' || (route.view === 'terminal' && !!store.branch?.is_private));
+  const isOfExam = $derived(
+    route.view === 'exercises' ||
+      route.view === 'exercise' ||
+      (route.view === 'terminal' && !!store.branch?.is_private),
+  );
 </script>
 
 {#if !backend.isLive && OF_A_SERVER.includes(route.view)}
