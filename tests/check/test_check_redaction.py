@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from manual import ROOT
 from own_applications import checked, other, prepared, service, settings, text_of, workload
 
 from orrery.check.copiers import LocalCopier
@@ -192,6 +193,12 @@ def test_a_probe_still_finds_the_path_of_a_defined_image():
     image = other("orrery.dev/v1", "Image", "example.com/web", spec={"paths": {"/Alive2": "ok"}})
     web = workload("web", container={"readinessProbe": {"httpGet": {"port": 8080, "path": "/Alive2?k=quince42"}}})
     assert "/Alive2?k=placeholder1" in str(prepared(web, image).created)
+
+
+def test_the_configuration_of_a_second_scheduler_stays_as_it_is():
+    objects = [*yaml.safe_load_all((ROOT / "examples/second-scheduler.yaml").read_text())]
+    (written,) = (each for each in objects if each["kind"] == "ConfigMap")
+    assert Redactor(objects).redacted(written)["data"] == written["data"]
 
 
 def test_saved_patches_are_redacted_too():

@@ -9,8 +9,9 @@ from orrery.check.input.redaction.words import KNOWN_WORDS, WORD
 PACKAGE = KNOWN_WORDS.parents[3]
 # The code that reads commands, variables and files.
 READERS = (
-    "images", "userland", "node/behaviour.py", "node/containerd", "machinery/workloads", "run/facts/traffic",
-    "check/fields", "check/defects",
+    "images", "userland", "node/behaviour.py", "node/containerd", "node/proxy", "node/traffic", "machinery/workloads",
+    "scheduler/config.py", "scheduler/configuration", "scheduler/plugins", "scheduler/strategies.py",
+    "run/facts/traffic", "check/fields", "check/defects",
 )
 
 
