@@ -141,3 +141,10 @@ def test_the_practice_exam_and_the_presenters_trial_bind_nobody_else(tmp_path: P
     room.begin_exam(student, "exam").raise_for_status()
     room.begin_exam(room.presenter).raise_for_status()
     assert [is_in_exam(each) for each in (student, other, room.presenter)] == [True, False, False]
+
+
+def test_the_presenter_is_told_which_exams_lock_the_class(tmp_path: Path) -> None:
+    room = ClassInProcess(tmp_path)
+    room.begin_exam(room.device(), "exam").raise_for_status()
+    locks = {each["id"]: each["locks_class"] for each in room.presenter.ask("class")["exams"]}
+    assert locks == {room.exam: True, "exam": False}

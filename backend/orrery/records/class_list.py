@@ -32,6 +32,7 @@ class ExamRoster(Model):
     points: int
     rows: tuple[SittingRow, ...]
     warning: Words | None = None    # its tasks have public solutions
+    locks_class: bool = False       # while anybody takes it, all students can use nothing else
 
 
 class ClassView(Model):

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 ddad21229655d583bcd840e20da4f3a424acce1625530d61607e6c033392b4a0
+// schema sha256 f8b4990edcc866a31c303e0c184c4b2423d6aee1d18f6047de60f8ea9b4e95ca
 
 export type Records = unknown;
 export type ServerFrame =
@@ -3816,6 +3816,10 @@ export interface ClassView {
 export interface ExamRoster {
   id: string;
   is_open: boolean;
+  /**
+   * @default false
+   */
+  locks_class: boolean;
   points: number;
   rows: SittingRow[];
   title: Words;

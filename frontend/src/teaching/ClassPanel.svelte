@@ -63,6 +63,7 @@
       <button class="button" aria-label="{t(exam.is_open ? 'class.close' : 'class.open')}: {localize(exam.title)}" data-testid="exam-toggle" onclick={() => toggle(exam)}>{t(exam.is_open ? 'class.close' : 'class.open')}</button>
     </div>
     {#if exam.warning}<p class="notice brass break-anywhere" data-testid="exam-warning">{localize(exam.warning)}</p>{/if}
+    {#if exam.locks_class && working(exam) > 0}<p class="muted" data-testid="exam-locks-class">{t('class.locked')}</p>{/if}
     {#if exam.rows.length > 0}
       {const open = $derived(exam.rows.filter(({ check }) => check).length)}
       <details>

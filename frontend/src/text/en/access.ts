@@ -81,6 +81,7 @@ export const access = {
   'class.isClosed': 'closed',
   'class.open': 'Open the exam',
   'class.close': 'Close the exam',
+  'class.locked': 'While anybody is taking this exam, no student can follow a lesson or use anything else.',
   'class.closeAsk':
     '{count} {count|student is|students are} still working. Their exam will end now. They will not get the time back if you reopen the exam.',
   'class.sittings': '{count} started · {working} still working',

@@ -72,6 +72,7 @@ export const access = {
   'class.isClosed': '응시 불가',
   'class.open': '시험 열기',
   'class.close': '시험 닫기',
+  'class.locked': '응시 중인 학생이 있는 동안에는 모든 학생이 수업 따라가기 등 다른 기능을 쓸 수 없습니다.',
   'class.closeAsk': '{count}명이 아직 응시 중입니다. 지금 시험 시간이 끝나며, 시험을 다시 열어도 이어서 풀 수 없습니다.',
   'class.sittings': '{count}명 시작 · {working}명 응시 중',
   'class.notFinal': '{count}명 점수 미확정',

@@ -23,6 +23,7 @@ from orrery.server.classroom.students.exams import ExamSitting
 from orrery.server.classroom.students.exercise_service import ExerciseService
 from orrery.server.classroom.students.kept import AttemptKey, KeptAttempt
 from orrery.server.classroom.students.results import AttemptResult
+from orrery.server.classroom.students.running_exams import locks_class
 from orrery.teaching.exercises.progress import AttemptProgress
 from orrery.teaching.exercises.publishing import public_tasks_warning
 from orrery.teaching.lessons.format import Exercise, in_both
@@ -106,6 +107,7 @@ def exam_rosters(
             points=sum(goal.points for each in exam.exercises.values() for goal in each.graded),
             rows=tuple(sorted(rows.get(name, ()), key=lambda row: (row.student_id, row.student))),
             warning=words(warning) if name in catalogue.own_exams and (warning := public_tasks_warning(exam)) else None,
+            locks_class=locks_class(name),
         )
         for name, exam in catalogue.exams.items()
     )

@@ -29,7 +29,12 @@ class RunningExams:
         running = {exam: each.end_s for exam, each in self._clocks.sittings(student).items() if each.left_s}
         self._ends_s[student] = max(running.values(), default=0.0)
         self._class_ends_s.pop(student, None)
-        if student and (own := [end_s for exam, end_s in running.items() if exam not in exam_names()]):
+        if student and (own := [end_s for exam, end_s in running.items() if locks_class(exam)]):
             self._class_ends_s[student] = max(own)
         self._class_end_s = max(self._class_ends_s.values(), default=0.0)
         self.on_change()
+
+
+def locks_class(exam: str) -> bool:
+    """Tells whether an exam binds the whole class. The built-in practice exam binds only the student who takes it."""
+    return exam not in exam_names()
