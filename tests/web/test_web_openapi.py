@@ -111,7 +111,8 @@ def test_a_handler_reads_and_refuses_what_is_described(key, document, handlers):
 def test_only_the_guard_reads_a_query_that_no_signature_shows():
     folder = Path(web.__file__).parent
     readers = {path.name for path in folder.rglob("*.py") if "query_params." in path.read_text()}
-    assert readers == {"guard.py", "starting_page.py"}, "the second reads only the parameters of GET /"
+    with_a_signature = {"starting_page.py", "secret_values.py"}  # the parameters of GET /, and of GET /api/run
+    assert readers == {"guard.py", *with_a_signature}
 
 
 def test_the_routes_that_the_description_mentions_exist(document):

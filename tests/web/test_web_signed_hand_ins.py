@@ -75,3 +75,10 @@ def test_a_damaged_key_is_kept_and_replaced(tmp_path, caplog):
     (tmp_path / KEY_FILE).write_text("0123")
     assert own_key(tmp_path) == own_key(tmp_path) and "was damaged" in caplog.text
     assert (tmp_path / "damaged" / KEY_FILE).read_text() == "0123"
+
+
+def test_an_earlier_exam_cannot_be_handed_in_during_another(room):
+    room.take_exam(student := room.device(), "exam")
+    assert hand_in(student, "exam")["text"]
+    room.begin_exam(student).raise_for_status()
+    assert "during the exam" in student.do("exercises/hand-in", name="Hana", exam="exam").text

@@ -21,7 +21,7 @@ async def make(service: ExerciseService, student: str, name: str, exam: str, stu
     Only exams are signed. Their attempts always run on this server, while practice may come from a file or a browser.
     """
     async with service.turn(student):
-        if service.clocks.is_running(student, exam):
+        if any(each.left_s for each in service.clocks.sittings(student).values()):  # earlier work may have answers
             raise ValueError(localized(
                 "you cannot hand in during the exam: end the exam first",
                 "시험 중에는 제출할 수 없습니다. 먼저 시험을 끝내세요.",
