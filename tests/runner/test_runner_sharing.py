@@ -18,6 +18,7 @@ from orrery.machinery.encoding.protobuf import MEDIA_TYPE
 from orrery.machinery.encoding.protobuf_answers import encode_protobuf
 from orrery.machinery.encoding.protobuf_wire import part
 from orrery.machinery.resources import SECRETS
+from orrery.machinery.yaml import parse_yaml
 from orrery.run.actions.client_streams import StreamListener
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS, ResponseHandler
 from orrery.run.documents import ReplayResult, RunDocument, difference, document_of, read_run, to_text
@@ -214,6 +215,78 @@ def test_values_that_never_reached_the_cluster_are_left_out() -> None:
     person.run.actions.apply([secret("paused", stringData={"a": "haddock", "pin": 4711})])
     values = ("swordfish", "halibut", "mackerel", "sardine", "not-encoded", "hunter22", "flounder", "haddock", ": 4711")
     assert "colour=turquoise" in to_text(assert_left_out(person, *values).document)
+
+
+def test_the_files_of_secrets_that_kubectl_never_sent_are_left_out() -> None:
+    person = booted(Person)
+    person.type(
+        "echo -n swordfish > a; kubectl create secret generic a --from-file=a --dry-run=client -o yaml > s.yaml",
+        "echo A=halibut > b; kubectl create secret generic b --from-env-file=b --dry-run=client",
+        "echo mackerel > c; kubectl create secret generic c --from-file=c --from-file=missing",
+        "echo sardine > d; kubectl create secret tls d --cert=d --key=d --dry-run=client",
+        "mkdir k; echo 'secretGenerator: [{name: e, literals: [a=haddock]}]' > k/kustomization.yaml",
+        "kubectl kustomize k",
+        "echo turquoise > f; kubectl create configmap f --from-file=f --dry-run=client",
+    )
+    shared = assert_left_out(person, "swordfish", "halibut", "mackerel", "sardine", "haddock")
+    assert "turquoise" in to_text(shared.document)
+
+
+def test_the_sources_of_computed_values_are_left_out() -> None:
+    person = booted(Person)
+    person.type(
+        "kubectl create secret generic a --from-literal=a=$(echo -n swordfish | base64)",
+        "echo halibut | base64 > b; kubectl create secret generic b --from-file=b",
+        """kubectl create secret generic c --from-literal=a="$(printf '%s' "red mullet" | rev)" """,
+        "P=mackerel; Q=`echo $P | rev`; kubectl create secret generic d --from-literal=a=$Q",
+        "kubectl create secret generic e --from-literal=a=$(rev <<< sardine) --from-literal=b=$(cat /etc/hostname)",
+    )
+    text = to_text(assert_left_out(person, "swordfish", "halibut", "mullet", "mackerel", "sardine").document)
+    assert "printf '%s' " in text and "$(cat /etc/hostname)" in text
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize("lines", [
+    ("stringdata:", "  a: swordfish"), ("spec:", "  data:", f"    a: {b64('swordfish')}"), ("password: swordfish",),
+    ("stringData:", "  a:swordfish"), ("stringData: {a:swordfish}",), ("data:", "- name: a", "  value: swordfish"),
+])
+def test_a_secret_of_the_wrong_shape_loses_its_values(lines: tuple[str, ...]) -> None:
+    written = manifest("misshapen", "type: example.com/kept", *lines)
+    applying, typing = booted(Person), booted(Person)
+    applying.apply(*parse_yaml("\n".join(written)))
+    typing.type("cat > s.yaml <<END", *written, "END")
+    for person in (applying, typing):
+        text = to_text(assert_left_out(person, "swordfish").document)
+        assert "misshapen" in text and "example.com/kept" in text
+
+
+def test_a_reference_to_a_secret_is_not_a_value() -> None:
+    person = booted(Person)
+    lines = ["kind: Gateway", "metadata: {name: a}", "refs:", "- kind: Secret", "  name: front-door", "  uid: abc-1234"]
+    person.apply(*parse_yaml("\n".join(["apiVersion: v1", *lines])))
+    person.type("cat > g.yaml <<END", *lines, "END", "kubectl patch secret a -p '{\"type\": \"example.com/a\"}'")
+    person.request("DELETE", f"{PATH}/a", "application/json", b'{"propagationPolicy": "Background"}')
+    assert person.share() == SharedRun(person.whole)
+
+
+def test_the_values_of_mistyped_commands_are_left_out() -> None:
+    person = booted(Person)
+    person.type(
+        """kubectl patch secret a --type=json -p '[{"op":"add","path":"/stringData","value":{"a":"swordfish"}}]'""",
+        f"""kubectl patch -n b secret/a --type=json -p='[{{"value":"{b64('halibut')}","path":"/data/a"}}]'""",
+        """kubectl patch secret a --type=json --patch '[{"op":"add","path":"/data/a","value":"pilchard"'""",
+        "kubectl create secret generic a --from-literal=mackerel --from-literal=e3l",
+        "kubectl create secret generic a --from-litteral=a=sardine -from-literal b=anchovy --type=example.com/kept",
+        "kubectl create secret docker-registry a --docker-pasword sturgeon",
+        "kubectl create secret generic b --from-literal=a=ab&haddock",
+        "kubectl create secret generic c --from-literal=a=flounder;grouper",
+        "kubectl create secret generic d --from-literal=a=snapper;hostname",
+    )
+    text = to_text(assert_left_out(
+        person, "swordfish", "halibut", "pilchard", "mackerel", "=e3l", "sardine", "anchovy", "sturgeon", "haddock",
+        "flounder", "grouper", "snapper",
+    ).document)
+    assert "example.com/kept" in text and ";hostname" in text
 
 
 @pytest.mark.integration

@@ -43,6 +43,8 @@ class Host:
         self.listeners: dict[int, PortListener] = {}
         self.closed: dict[int, int] = {}  # ports that were closed, and the event that closed them
         self.on_crash: list[Callable[[str], object]] = []  # each is called once, with the host's name
+        # Each is given the documents that a program makes and may never send. They are not part of the trace.
+        self.on_built: list[Callable[[object], object]] = []
         # Delays a shutdown, as a kubelet may. It is given the grace period to use if it has none of its own.
         self.on_shutdown: Callable[[int], Awaitable[None]] | None = None
         kernel.network.register(self)

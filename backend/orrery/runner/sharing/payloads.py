@@ -16,7 +16,7 @@ from orrery.machinery.encoding.streams import STDIN
 from orrery.machinery.objects import dig
 from orrery.machinery.wire import StatusError
 from orrery.run.documents import InputDocument, RunDocument
-from orrery.run.facts.objects.secret_values import DATA_FIELDS, is_secrets_path
+from orrery.run.facts.objects.secret_values import holds_values, is_secrets_path
 from orrery.run.placements import RunPlacements
 from orrery.runner.sharing.spellings import SEAM, Replacer
 
@@ -151,11 +151,11 @@ def _fields(value: Any, replacer: Replacer, key: str = "", *, is_secret: bool = 
         return [_fields(each, replacer, key, is_secret=is_secret, is_data=is_data) for each in value]
     if isinstance(value, Mapping):
         is_secret = is_secret or str(value.get("kind")).lower() == "secret" or "stringData" in value
-        patched = str(value.get("path")).lstrip("/").partition("/")[0]
+        patched = str(value.get("path", "value")).lstrip("/").partition("/")[0]
         return {
-            name: _fields(
+            replacer.field(name, name, is_data=True) if is_data and each is None else name: _fields(
                 each, replacer, str(value.get("name") if name == "value" else name),
-                is_data=is_data or (is_secret and (patched if name == "value" else name) in DATA_FIELDS),
+                is_data=is_data or (is_secret and holds_values(value, patched if name == "value" else str(name))),
             )
             for name, each in value.items()
         }

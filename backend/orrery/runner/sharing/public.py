@@ -21,7 +21,7 @@ BUILT_IN = frozenset(SecretEntry(*each) for each in (
 _COMMON_WORDS = """
     create delete describe replace generic docker-registry docker-username docker-password from-literal from-env-file
     stringData Opaque Always IfNotPresent ClusterIP NodePort LoadBalancer application/json kubernetes-admin localhost
-    127.0.0.1 0.0.0.0 system:authenticated kubeadm:cluster-admins base64 export printf
+    127.0.0.1 0.0.0.0 system:authenticated kubeadm:cluster-admins base64 export printf passwd
 """
 _NAMING_FIELDS = ("name", "namespace", "image", "kind", "apiVersion")
 _TYPED_NAME = re.compile(r"(?:--image|--namespace|\s-n|\bimage:)[= ]\s*[\"']?([\w./:@-]+)")

@@ -18,7 +18,7 @@ from orrery.run.facts.objects.secret_values import SecretEntry, decoded, entries
 from orrery.run.simulation import Simulation
 from orrery.runner.sharing.payloads import binary_of, rewritten, typed_texts
 from orrery.runner.sharing.public import PLACEHOLDER, PLACEHOLDER_NUMBER, is_public, names_in
-from orrery.runner.sharing.spellings import SEAM, Replacement, Replacer, encoded, is_common, is_password
+from orrery.runner.sharing.spellings import SEAM, Replacement, Replacer, encoded, is_common, is_password, text_in_base64
 from orrery.runner.sharing.written import assignments_in, pairs_in, written_in
 from orrery.teaching.exercises.exercise_run import BEGIN
 
@@ -106,9 +106,12 @@ def _collect(value: Any, objects: list[Any], texts: list[str]) -> None:
 
 
 def _parts(entry: SecretEntry, assigned: Iterable[str], names: str, *, is_found: bool) -> Iterator[SecretEntry]:
-    """Yields what a person may also have typed on its own: the credentials in a value, and the shell variables or lines
-    that it was put together from."""
+    """Yields what a person may also have typed on its own: the credentials in a value, the text that it is the base64
+    of, and the shell variables or lines that it was put together from."""
     key, value = entry
+    if inside := text_in_base64(value):
+        yield SecretEntry(key, inside)
+        yield from _parts(SecretEntry(key, inside), assigned, names, is_found=is_found)
     for login in _logins(entry).values():
         yield from (SecretEntry(name, each) for name, each in login.items())
     yield from (SecretEntry("password", each) for each in _URL_PASSWORD.findall(value))

@@ -27,10 +27,11 @@ _PASSWORD = re.compile(r"(?i)pass(?:word|wd|phrase)?$|pwd?$")
 _KEY_BEFORE = re.compile(r"""([-\w.]+)[\\"']*(=|:\s*(?:[|>]-?\s+)?|\s+)[\\"']*$""")
 _NAMED_BEFORE = re.compile(r"""(?:name|path)[\\"']*:[\s\\"']*([-\w./]+)[\s,\\"']+value[\\"']*:[\s\\"']*$""")
 _GIVEN_BEFORE = re.compile(r"""(?:\b(?:echo(?: -\w+)*|printf(?: ["']?%s(?:\\n)?["']?)?) +|<<< *)["']?$""")
+_KEYLESS_BEFORE = re.compile(r"""--from-literal[= ]["']?=?$""")
 _GIVEN_AFTER = re.compile(r"""(?:\\n)?["']?\s*(?:[|>)]|$)|["']""")
 _IN_DATA = re.compile(
-    r"""(?:\bdata|stringData)[\\"']*:\s*\{[^{}]*\Z|"""
-    r"""^([ \t]*)(?:data|stringData):[^\S\n]*(?:\n\1[ \t].*|\n[^\S\n]*$)++\Z""", re.MULTILINE,
+    r"""(?i:\bdata|stringData|value)[\\"']*:\s*\{[^{}]*\Z|"""
+    r"""^([ \t]*)(?i:data|stringData):[^\S\n]*(?:\n\1[ \t].*|\n[^\S\n]*$)++\Z""", re.MULTILINE,
 )
 _LINE_END = re.compile(r"[^\S\n]*(?:\n|\Z)")
 _WORD_GOES_ON = re.compile(r"[\w-]|[./:]\w")
@@ -182,6 +183,12 @@ def is_password(key: str) -> bool:
     return _PASSWORD.search(key) is not None
 
 
+def text_in_base64(value: str) -> str:
+    """Returns the readable text that a value is the base64 of, or "" if there is none."""
+    inside = decoded(value)
+    return inside if inside != value and "".join(inside.split()).isprintable() else ""
+
+
 def encoded(text: str) -> str:
     return base64.b64encode(bytes_of(text.encode(errors="replace").decode())).decode()
 
@@ -209,8 +216,10 @@ def _is_given(text: str, start: int, end: int, keys: frozenset[str], is_typed: b
         return True
     if _GIVEN_BEFORE.search(before) and _GIVEN_AFTER.match(text, end):
         return True
+    if _KEYLESS_BEFORE.search(before) and not text.startswith("=", end):
+        return True
     if named := _NAMED_BEFORE.search(before):
-        return is_password(named[1]) or named[1].startswith(("/data/", "/stringData/"))
+        return is_password(named[1]) or named[1].lower().startswith(("/data/", "/stringdata/"))
     if not (found := _KEY_BEFORE.search(before)):
         return False
     key, separator = found[1], found[2][0]

@@ -5,23 +5,46 @@ So nothing here expects valid YAML or a valid command.
 """
 
 import re
-import shlex
 from collections.abc import Iterator
 from contextlib import suppress
 from textwrap import dedent
 
 from orrery.machinery.yaml import ParseError, parse_yaml
 from orrery.run.facts.objects.secret_values import SecretEntry, entries_of
+from orrery.runner.sharing.shell_words import WORD, substituted_arguments, unquoted
+from orrery.runner.sharing.spellings import text_in_base64
+from orrery.terminal.commands import COMMANDS
+from orrery.terminal.kubectl.absent import flags_of
+from orrery.terminal.kubectl.flags import GLOBAL
+from orrery.terminal.kubectl.verbs.create_secret import VERB
+from orrery.userland.shell.builtins import BUILTINS
+from orrery.userland.tools.table import TOOLBOX
 
-_WORD = r"""(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"\\;|&<>])+"""
-_ASSIGNMENT = re.compile(rf"(?<![^\s;&(])([A-Za-z_]\w*)=({_WORD})")
+MOST_STEPS = 4  # through variables and command substitutions, from a Secret's value to its source
+
+_ASSIGNMENT = re.compile(rf"(?<![^\s;&(])([A-Za-z_]\w*)=({WORD})")
 _OPTION = re.compile(
     rf"""(?P<other>\bcreate\s+(?:configmap|cm)\b)|\bkubectl\b|\bcreate\b|"""
-    rf"""--from-literal[= ]\s*(?P<pair>{_WORD})|--docker-(?P<key>password)[= ]\s*(?P<value>{_WORD})"""
+    rf"""(?:--from-literal|--docker-(?P<key>password))[= ]\s*(?P<word>{WORD})(?P<tail>(?:[&;]+{WORD})*)"""
 )
+_GAP = r"(?:[ \t]|\\\n)+"
+_COMMAND = re.compile(
+    rf"\b(?P<verb>create|patch){_GAP}(?:-{WORD}{_GAP}(?:{WORD}{_GAP})??){{0,4}}secrets?\b"
+    rf"(?P<rest>(?:{_GAP}|{WORD})*+)"
+)
+_ANY_OPTION = re.compile(rf"(?<!\S)(?:--|[–—]|-(?=\w+-))([-\w]+)(?:=|{_GAP}(?!-))({WORD})")
+_KNOWN_OPTIONS = frozenset((
+    *(flag.name for verb in VERB.verbs for flag in (*GLOBAL, *verb.flags)),
+    *(name for verb in VERB.verbs for name in re.findall(r"\w[-\w]*", flags_of(verb.name))),
+))
+_PATCH = re.compile(rf"(?<!\S)(?:-p|--patch)(?:=|{_GAP})?({WORD})")
+_QUOTED_PAIR = re.compile(r"""([-\w.]+)"?\s*:\s*"((?:\\.|[^"\\])*)""")
+_PROGRAMS = frozenset((*COMMANDS, *BUILTINS, *TOOLBOX.table, "k", "do", "done", "then", "else", "fi", "esac", "}", ")"))
 _EXPANSION = re.compile(r"\$\(|`|\$\{?([A-Za-z_]\w*)")
 _NEXT_DOCUMENT = re.compile(r"(?m)^(?=---|[ \t]*- apiVersion:|(?:kubectl|k|cat) )")
 _ABOUT_A_SECRET = re.compile(r"""\bkind\W{1,5}[Ss]ecret\b|\bpatch\s+secrets?\b|\bstringData\b""")
+_KIND = re.compile(r"""([ \t]*(?:- )?)kind:\s*["']?[Ss]ecret\b""")
+_FIELD = re.compile(r"(?m)^([-\w.]+):(.*(?:\n(?![-\w.]+:).*)*)")
 _DATA = re.compile(
     r"""(?m)^(?P<indent>[ \t]*)(?P<field>data|stringData):\s*?\n(?P<block>(?:(?P=indent)[ \t].*\n?|[ \t]*\n)+)|"""
     r"""\b(?P<inline>data|stringData)["']?:\s*(?P<flow>\{(?:"(?:\\.|[^"\\])*"|[^{}"])*\})"""
@@ -31,20 +54,26 @@ _PAIR = re.compile(r"""(?m)^[ \t]*(?:export +)?["']?([-\w.]+)["']?[ \t]*[:=][ \t
 
 def written_in(text: str) -> Iterator[SecretEntry]:
     """Yields the entries that a text gives to Secrets. For a shell variable, these are the values assigned to it."""
-    if "--from-literal" not in text and "--docker-" not in text and not _ABOUT_A_SECRET.search(text):
+    if not any(word in text for word in ("--from-literal", "--docker-", "secret", "Secret", "stringData")):
         return
     assigned = [*assignments_in(text)]
-    for key, value in (*_in_options(text), *_in_manifests(text)):
-        expansion = _EXPANSION.match(value)
-        meant = [each for each in assigned if expansion and each.key == expansion[1]]
-        if not expansion or not (meant or expansion[1] is None or expansion[1].isupper()):
-            yield SecretEntry(key, value)
-        yield from (each for each in meant if not _EXPANSION.match(each.value))
+    entries = dict.fromkeys((*_in_options(text), *_in_commands(text), *_in_manifests(text)))
+    for _ in range(MOST_STEPS):
+        sources: list[SecretEntry] = []
+        for key, value in entries:
+            expansion = _EXPANSION.match(value)
+            meant = [each for each in assigned if expansion and each.key == expansion[1]]
+            if not expansion or not (meant or expansion[1] is None or expansion[1].isupper()):
+                yield SecretEntry(key, value)
+            sources += meant
+            if "\n" not in value.strip():  # several lines are a script, which is replaced as a whole
+                sources += (SecretEntry(key, each) for each in substituted_arguments(value))
+        entries = dict.fromkeys(sources)
 
 
 def assignments_in(text: str) -> Iterator[SecretEntry]:
     """Yields the name and the value of each shell variable that is set."""
-    return (SecretEntry(name, _unquoted(word)) for name, word in _ASSIGNMENT.findall(text))
+    return (SecretEntry(name, unquoted(word)) for name, word in _ASSIGNMENT.findall(text))
 
 
 def pairs_in(text: str) -> list[SecretEntry]:
@@ -55,29 +84,70 @@ def pairs_in(text: str) -> list[SecretEntry]:
 def _in_options(text: str) -> Iterator[SecretEntry]:
     is_other_kind = False
     for found in _OPTION.finditer(text):
-        if found["key"]:
-            yield SecretEntry(found["key"], _unquoted(found["value"]))
-        elif not found["pair"]:
+        if not found["word"]:
             is_other_kind = bool(found["other"])
-        elif not is_other_kind:
-            key, has_key, value = _unquoted(found["pair"]).partition("=")
-            if has_key:
-                yield SecretEntry(key, value)
+        elif found["key"] or not is_other_kind:
+            word = unquoted(found["word"])
+            entry = SecretEntry(found["key"], word) if found["key"] else _literal(word)
+            yield entry
+            tail = found["tail"].lstrip("&;")  # the shell ends an unquoted value here, but its author may not have
+            if tail and re.split("[&;]", tail)[0] not in _PROGRAMS:
+                yield SecretEntry(entry.key, entry.value + unquoted(found["tail"]))
+
+
+def _literal(word: str) -> SecretEntry:
+    """Reads `KEY=VALUE`. Without a key, all of it is the value."""
+    key, has_key, value = word.partition("=")
+    if has_key and "$(" not in key and (value.strip("=") or not text_in_base64(word)):
+        return SecretEntry(key, value)
+    return SecretEntry("", word)
+
+
+def _in_commands(text: str) -> Iterator[SecretEntry]:
+    """Yields what the unknown options of `create secret` were given, and the values of `patch secret`."""
+    for found in _COMMAND.finditer(text):
+        if found["verb"] == "create":
+            for name, word in _ANY_OPTION.findall(found["rest"]):
+                if name not in _KNOWN_OPTIONS or f"--{name}" not in found["rest"]:
+                    key, value = _literal(unquoted(word))
+                    yield SecretEntry(key or name.removeprefix("docker-"), value)
+            continue
+        for written in map(unquoted, _PATCH.findall(found[0])):
+            if (patch := _parsed(written)) is None:
+                pairs = _QUOTED_PAIR.findall(written)
+                patch = {"data": [{key: each} for key, each in pairs if key not in ("op", "path")]}
+            yield from entries_of(patch)
 
 
 def _in_manifests(text: str) -> Iterator[SecretEntry]:
     for document in filter(_ABOUT_A_SECRET.search, _NEXT_DOCUMENT.split(text)):
         for found in _DATA.finditer(document):
-            written = dedent(found["block"] or found["flow"])
-            data: object = None
-            with suppress(ParseError):
-                data = next(iter(parse_yaml(written)), None)
-            field = found["field"] or found["inline"]
-            yield from entries_of({field: data if isinstance(data, dict) else dict(pairs_in(written))})
+            yield from entries_of({found["field"] or found["inline"]: _content(found["block"] or found["flow"])})
+        for secret in _secrets_in(document.splitlines()):
+            yield from entries_of({field: _content(written) for field, written in _FIELD.findall(secret)})
 
 
-def _unquoted(word: str) -> str:
-    try:
-        return "".join(shlex.split(word))
-    except ValueError:
-        return word
+def _secrets_in(lines: list[str]) -> Iterator[str]:
+    """Yields the YAML mappings that have `kind: Secret`, without their indentation."""
+    end = 0
+    for at, line in enumerate(lines):
+        if at >= end and (found := _KIND.match(line)):
+            indent, first, start = len(found[1]), end, at
+            inside = re.compile(rf"\s*(?:#|$)|[ \t]{{{indent}}}(?:\s|- |[-\w.]+:)").match
+            while start > first and "-" not in found[1] and inside(lines[start - 1]):
+                start -= 1
+            end = next((each for each in range(at + 1, len(lines)) if not inside(lines[each])), len(lines))
+            yield "\n".join(each[indent:] for each in lines[start:end] if not each.lstrip().startswith("#"))
+
+
+def _content(written: str) -> object:
+    """Reads what follows a field's name. If that is not valid YAML, it is read line by line."""
+    written = dedent(written)
+    content = _parsed(written)
+    return (dict(pairs_in(written)) or written.splitlines()) if content is None else content
+
+
+def _parsed(written: str) -> object:
+    with suppress(ParseError):
+        return next(iter(parse_yaml(written)), None)
+    return None

@@ -62,6 +62,7 @@ async def read(
             documents = build(kubectl.invocation.files, directory, kubectl.err)
         else:
             documents = documents_of(await read_text(kubectl.invocation, name), source)
+        kubectl.report_secrets(*documents)
         for document in documents:
             try:
                 if by_kind(*_type_of(document)) is None:

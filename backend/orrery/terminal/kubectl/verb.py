@@ -61,6 +61,12 @@ class Kubectl:
     def process(self) -> Process:
         return self.invocation.process
 
+    def report_secrets(self, *documents: Mapping[str, Any]) -> None:
+        """Reports the Secrets among documents, so that a shared run leaves out their values even if none is sent."""
+        for document in documents:
+            for listener in self.process.host.on_built if document.get("kind") == "Secret" else ():
+                listener(document)
+
     def out(self, text: str) -> None:
         """Prints to stdout without a line feed."""
         if text:

@@ -1,5 +1,6 @@
-"""The values of all Secrets that were stored or sent to an API server, so that a shared run can leave them out."""
+"""The values of all Secrets that were stored, sent or built by kubectl, so that a shared run can leave them out."""
 
+import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any, NamedTuple
@@ -14,9 +15,10 @@ from orrery.machinery.wire import ApiRequest, StatusError
 from orrery.run.facts.handlers import Handlers
 from orrery.run.facts.objects.stored import Objects, Stored
 
-DATA_FIELDS = ("data", "stringData")
 MOST_KEPT = 64 << 20  # characters
 _OVERHEAD = 200  # of an entry, in characters
+_FRAME = ("apiVersion", "kind", "type", "immutable", "metadata")
+_KEY = re.compile(r"[-\w.]+")
 
 
 class SecretEntry(NamedTuple):
@@ -34,6 +36,8 @@ class SecretValues:
         self._size = 0
         self.seen: dict[SecretEntry, int] = {}
         objects.watch(self._stored)
+        for host in kernel.hosts.values():
+            host.on_built.append(self._note)
 
     def handlers(self) -> Handlers:
         return {MessageSent: self._sent}
@@ -75,11 +79,30 @@ def entries_of(document: Any) -> Iterator[SecretEntry]:
                 field, _, key = str(operation.get("path")).lstrip("/").partition("/")
                 yield from entries_of({field: {key: operation["value"]} if key else operation["value"]})
     elif isinstance(document, Mapping):
-        for field in DATA_FIELDS:
-            data = document.get(field)
-            for key, value in data.items() if isinstance(data, Mapping) else ():
-                if type(value) in (str, int, float):
-                    yield SecretEntry(str(key), decoded(str(value)) if field == "data" else str(value))
+        for field, content in document.items():
+            if holds_values(document, str(field)):
+                for key, value in _scalars(str(field), content):
+                    yield SecretEntry(key, decoded(value) if field == "data" else value)
+
+
+def holds_values(document: Mapping[str, Any], field: str) -> bool:
+    """Whether a field has values. In a Secret, any unknown field does. In a patch, or in a reference to a Secret, only
+    one that is named like the data does."""
+    is_manifest = "metadata" in document or ("apiVersion" in document and "name" not in document)
+    is_whole = is_manifest and str(document.get("kind")).lower() == "secret"
+    return field not in _FRAME and (is_whole or "data" in field.lower().replace("metadata", ""))
+
+
+def _scalars(key: str, content: object) -> Iterator[tuple[str, str]]:
+    if isinstance(content, Mapping):
+        for name, each in content.items():
+            is_value = each is None and not _KEY.fullmatch(str(name))  # as in {key:value}, which lacks a space
+            yield from _scalars(key, name) if is_value else _scalars(str(name), each)
+    elif isinstance(content, list | tuple):
+        for each in content:
+            yield from _scalars(key, each)
+    elif type(content) in (str, int, float):
+        yield key, str(content)
 
 
 def decoded(value: str) -> str:

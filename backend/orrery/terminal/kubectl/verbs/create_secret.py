@@ -25,7 +25,11 @@ def _made(name: str, kind: str, data: dict[str, str]) -> Document:
 
 
 def _generic(kubectl: Kubectl, name: str) -> Document:
-    return _made(name, kubectl.flags["type"], pairs(kubectl))
+    data: dict[str, str] = {}
+    try:
+        return _made(name, kubectl.flags["type"], pairs(kubectl, data))
+    finally:  # a later source may be faulty
+        kubectl.report_secrets(_made(name, "", data))
 
 
 def _tls(kubectl: Kubectl, name: str) -> Document:
@@ -38,6 +42,7 @@ def _tls(kubectl: Kubectl, name: str) -> Document:
         if text is None:
             raise error(f"Cannot read file {path}, open {path}: no such file or directory")
         contents[field] = text
+        kubectl.report_secrets(_made(name, "", contents))
     return _made(name, "kubernetes.io/tls", contents)
 
 
@@ -50,7 +55,9 @@ def _registry(kubectl: Kubectl, name: str) -> Document:
     entry = {"username": user, "password": password, **({"email": mail} if mail else {}),
              "auth": base64.b64encode(f"{user}:{password}".encode()).decode()}
     content = json.dumps({"auths": {flags["docker-server"]: entry}}, separators=(",", ":"))
-    return _made(name, "kubernetes.io/dockerconfigjson", {".dockerconfigjson": content})
+    made = _made(name, "kubernetes.io/dockerconfigjson", {".dockerconfigjson": content})
+    kubectl.report_secrets(made)
+    return made
 
 
 VERB = Verb("create secret", "Create a secret with specified type", "(docker-registry | generic | tls)", verbs=(

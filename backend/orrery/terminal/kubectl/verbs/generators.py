@@ -128,9 +128,8 @@ def _service_account(kubectl: Kubectl, name: str) -> Document:
     return {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name}}
 
 
-def pairs(kubectl: Kubectl) -> dict[str, str]:
-    """The data of ``--from-literal``, ``--from-file`` and ``--from-env-file``."""
-    data: dict[str, str] = {}
+def pairs(kubectl: Kubectl, data: dict[str, str]) -> dict[str, str]:
+    """Adds the data of ``--from-literal``, ``--from-file`` and ``--from-env-file`` to ``data``, and returns it."""
     flags, files = kubectl.flags, kubectl.invocation.files
     whose = f'ConfigMap "{kubectl.arguments[0]}"' if kubectl.verb.word == "configmap" else ""
     for literal in flags["from-literal"]:
@@ -179,7 +178,7 @@ def text_of(kubectl: Kubectl, path: str) -> str | None:
 
 def _config_map(kubectl: Kubectl, name: str) -> Document:
     made: Document = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}}
-    for key, value in pairs(kubectl).items():
+    for key, value in pairs(kubectl, {}).items():
         content = byte_text.bytes_of(value)
         try:
             text = content.decode()

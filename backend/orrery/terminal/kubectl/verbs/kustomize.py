@@ -12,6 +12,7 @@ from orrery.terminal.kubectl.verb import Kubectl, Verb
 async def run(kubectl: Kubectl) -> int:
     target = kubectl.flags["output"]
     documents = build(kubectl.invocation.files, "".join(kubectl.arguments) or ".", kubectl.err)
+    kubectl.report_secrets(*documents)
     text = "---\n".join(map(dump_yaml, documents))
     if target:
         kubeconfig.write_file(kubectl.invocation, target, text)
