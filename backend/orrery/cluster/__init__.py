@@ -5,6 +5,7 @@
     stored     checks the one in a run file
     build      creates hosts and processes, connected as kubeadm does
     cluster    the running cluster, and how it boots
+    forgetting removes its history when an exercise begins
     cloud/     a simulated cloud, with its cloud-controller-manager
     examples/  example files
 

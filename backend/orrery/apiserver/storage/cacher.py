@@ -93,6 +93,12 @@ class KindCache:
         for listener in self.listeners.concerned(change.obj, change.old):
             listener(change)
 
+    def forget_window(self) -> None:
+        """Drops the past events. A watch that has received them all can still continue."""
+        if self.window:
+            self.oldest = self.window[-1].revision
+            self.window.clear()
+
     def _make_room(self, now_ns: int) -> None:
         window = self.window
         if now_ns - window[0].time_ns < FRESH_NS:

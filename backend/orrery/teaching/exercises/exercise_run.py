@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
+from orrery.cluster.forgetting import forget_history
 from orrery.kernel import MILLISECOND, localized
 from orrery.records.chapters import StepRequest
 from orrery.records.exercises import Aid, Setback
@@ -115,6 +116,8 @@ class ExerciseRun:
             untold: tuple[StoryLine, ...] = ()
             story = run.store.guard.call_always("a debrief", fault_story, run, payload["problem_ns"], otherwise=untold)
             self.attempt = ExerciseAttempt(run, exercise, payload["saved"], story)
+            if payload["problem_ns"] < self.kernel.now_ns:  # the versions before the problem would be its solution
+                forget_history(run.cluster)
         self.attempt.has_variants = bool(payload.get("has_variants"))
         self._on_begin()
 
