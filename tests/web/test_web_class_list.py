@@ -130,6 +130,22 @@ def test_a_list_that_is_not_clear_is_refused_with_the_place(data, said):
         read_class_list(data)
 
 
+@pytest.mark.parametrize(("name", "encoding"), [
+    ("Łukasz Wałęsa", "cp1250"), ("Ayşe Yılmaz", "cp1254"), ("Иван Петров", "cp1251"), ("山田太郎", "cp932"),
+    ("张伟", "gbk"), ("José García", "mac_roman"),
+])
+def test_a_name_in_another_code_page_is_refused_but_read_in_unicode(name, encoding):
+    text = f"id,name\n1001,{name}\n"
+    with pytest.raises(ValueError, match="CSV UTF-8"):
+        read_class_list(text.encode(encoding))
+    assert read_class_list(text.encode())[0].name == name
+
+
+def test_a_list_in_two_encodings_is_refused():
+    with pytest.raises(ValueError, match="CSV UTF-8"):
+        read_class_list("id,name\n1001,José García\n".encode() + "1002,Zoë Müller\n".encode("cp1252"))
+
+
 def open_folder(data, port, *, is_class=True, state=None):
     return ClassFolder(data, port, is_class=is_class, state=state, say=lambda text: None)
 

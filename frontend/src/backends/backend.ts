@@ -25,6 +25,8 @@ export interface Sent {
   method?: string;
   headers?: Record<string, string>;
   body?: string;
+  /** A file that is sent as it is, in place of `body`. Only a server takes one. */
+  file?: Blob;
 }
 
 export interface Backend {
@@ -73,7 +75,7 @@ export function socketUrl(path: string, page: Pick<Location, 'protocol' | 'host'
 }
 
 export const server: Backend = {
-  fetch: (address, request) => fetch(serverUrl(address), request),
+  fetch: (address, { file, ...request }) => fetch(serverUrl(address), file ? { ...request, body: file } : request),
   socket: (address) => new WebSocket(socketUrl(address)),
   runsHere: () => false,
   keepsLesson: true,

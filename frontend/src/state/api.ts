@@ -220,8 +220,8 @@ export function apiOf(branch?: string) {
     resume: (text: string) => call<ExerciseList>('POST', '/api/exercises/resume', { text }),
     roster: () => call<Roster>('GET', '/api/roster'),
     classView: () => call<ClassView>('GET', '/api/class'),
-    loadClassList: async (text: string) =>
-      (await (await serverFile('./api/class/list', { method: 'POST', body: text })).json()) as ClassView,
+    loadClassList: async (file: Blob) =>
+      (await (await serverFile('./api/class/list', { method: 'POST', file })).json()) as ClassView,
     removeClassList: () => call<ClassView>('POST', '/api/class/list/remove', {}),
     newCode: (student_id: string) => call<ClassView>('POST', '/api/class/code', { student_id }),
     openExam: (request: OpenExamRequest) => call<ClassView>('POST', '/api/class/exam', request),

@@ -1,6 +1,5 @@
 <!-- In the presenter's window: the exams, and the class list with its codes. -->
 <script lang="ts">
-  import { readTextFile } from '../model/textFile';
   import Dialog from '../parts/Dialog.svelte';
   import Icon from '../parts/Icon.svelte';
   import { saveLinked } from '../actions/serverFile';
@@ -34,12 +33,10 @@
   async function picked(): Promise<void> {
     const file = picker.files?.[0];
     if (!file) return;
-    const text = await readTextFile(file).catch(() => undefined);
     const say = (sentence: string) => (wrong = `${file.name}: ${sentence}`);
     const before = students;
     picker.value = '';
-    if (text === undefined) say(t('class.unreadable'));
-    else await change(api.loadClassList(text), say);
+    await change(api.loadClassList(file), say);
     replaced = before;
     showsCodes ||= !wrong; // so that the lecturer sees whether the right columns were read
   }

@@ -60,7 +60,6 @@ export const access = {
   'class.list': 'Class list',
   'class.listHow':
     'Load a CSV file with IDs and names. Each student gets a personal code, which allows one vote per question and one attempt per exam.',
-  'class.unreadable': 'this file cannot be read as text: in Excel, save it as “CSV UTF-8”',
   'class.load': 'Load a list (CSV)',
   'class.codes': 'Save the codes (CSV)',
   'class.remove': 'Remove the list',

@@ -53,7 +53,6 @@ export const access = {
   'class.you': '로그인됨: {name}',
   'class.list': '수강생 명단',
   'class.listHow': '학번과 이름이 있는 CSV 파일을 불러오세요. 학생마다 개인 코드가 발급되고, 투표와 시험 응시는 코드당 한 번만 할 수 있습니다.',
-  'class.unreadable': '텍스트로 읽을 수 없는 파일입니다. Excel에서 “CSV UTF-8” 형식으로 저장하세요.',
   'class.load': '명단 불러오기(CSV)',
   'class.codes': '코드 저장(CSV)',
   'class.remove': '명단 삭제',

@@ -4,6 +4,7 @@ A list is read correctly, or refused with a ValueError that names the cause. Tit
 
 table    the rows and cells of the file
 columns  which columns have the ids and the names
+garbled  which names were decoded wrongly
 reading  which rows are students
 """
 
