@@ -72,6 +72,12 @@ def grade(*arguments, lesson=("--lesson", "scale.yaml")):
     return orrery(["grade", *arguments, *lesson, "--ray", "here", "--csv", "all.csv", "--gradebook", "book.csv"])
 
 
+def remove_tables():
+    """Makes room for the tables of another assignment."""
+    for file in ("all.csv", "book.csv"):
+        Path(file).unlink()
+
+
 def rows(file):
     return list(csv.reader(Path(file).read_text(encoding="utf-8-sig").splitlines()))
 
@@ -173,10 +179,12 @@ def test_the_built_in_exam_has_the_points_that_the_page_shows(replays, capsys):
         assert rows("book.csv")[0][3:-1] == [each.id for each in tasks]
 
     write("old", first, exam="Practice exam", sitting=1)
+    remove_tables()
     for lesson in ((), ("--lesson", "exam")):
         assert grade("old", lesson=lesson) == 0 and " of 49 " in capsys.readouterr().out
 
     write("again", second, name="ann", exam="CKA practice exam", sitting=2)
+    remove_tables()
     assert grade("ann", "again", write("practice", first), lesson=("--lesson", "exam")) == 1
     _, ann, practice = rows("book.csv")
     assert ann[3:5].count("0") == 1 and practice[2:4] == ["", ""] and "not from this exam" in practice[-1]
@@ -188,6 +196,7 @@ def test_built_in_exercises_are_set_by_their_ids_or_by_being_begun(replays, caps
     write("ann", attempt(1, exercise="bad-rollout"), attempt(1, exercise="blocked-drain"))
     assert grade("ann", lesson=("--exercise", "blocked-drain", "--exercise", "least-privilege")) == 0
     assert rows("book.csv")[0][3:-1] == ["blocked-drain", "least-privilege"] and rows("book.csv")[1][4] == "0"
+    remove_tables()
     assert grade("ann", lesson=()) == 0 and sorted(rows("book.csv")[0][3:-1]) == ["bad-rollout", "blocked-drain"]
     assert grade(write("own", WHOLE), lesson=()) != 0 and "--lesson" in capsys.readouterr().err
     assert grade("ann", lesson=("--exercise", "nothing")) != 0 and "--exercise nothing" in capsys.readouterr().err
@@ -232,6 +241,16 @@ def test_nothing_is_written_without_a_readable_hand_in(replays, capsys, source):
     assert {path: path.read_bytes() for path in Path().glob("*.csv")} == before
     printed = capsys.readouterr().err
     assert f"{source}: " in printed and "nothing was written" in printed
+
+
+def test_a_gradebook_keeps_its_grades_if_no_hand_in_counts_or_a_column_would_be_lost(replays, capsys):
+    assert grade(write("ann", WHOLE)) == 0
+    book = Path("book.csv").read_bytes()
+    assert grade("ann", lesson=("--lesson", "exam")) == 2 and "no hand-in counts" in capsys.readouterr().err
+    assert Path("book.csv").read_bytes() == book
+    Path("book.csv").write_bytes(extended := book.replace(b",note", b",Homework,note"))
+    assert grade("ann") == 2 and "only the columns of this assignment" in capsys.readouterr().err
+    assert Path("book.csv").read_bytes() == extended
 
 
 def test_a_folder_is_graded_with_its_subfolders(replays, capsys):

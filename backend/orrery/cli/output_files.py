@@ -50,6 +50,12 @@ class OutputFile:
             if not self._is_stream():
                 self._draft_folder().cleanup()
 
+    def expect(self, kind: FileKind) -> None:
+        """Narrows the kind of file that may be replaced, once the command knows more about its output."""
+        self._kind = kind
+        with self.reporting():
+            self._check()
+
     def write(self, data: bytes) -> None:
         with self.opened() as file, self.reporting():
             file.write(data)

@@ -1,6 +1,7 @@
 """`orrery grade`."""
 from __future__ import annotations
 
+import csv
 from codecs import BOM_UTF8
 from collections.abc import Sequence
 from itertools import chain, count
@@ -66,6 +67,7 @@ def command(
 
     if not cpu_minutes > 0:
         raise click.ClickException(f"--cpu-minutes {cpu_minutes}: specify a number, such as 30.")
+    cluster = ClusterExecutor(ray) if ray else None
     given = _lesson_at(lesson) if lesson is not None else None
     key = find_key(key_file, data)
     graded, skipped = read_inputs(files, key.secret)
@@ -83,7 +85,12 @@ def command(
     exercises = _assign(graded, given, names)
     if book is not None and given is None:
         _check_is_known(graded, has_names=bool(names))
-    cluster = ClusterExecutor(ray) if ray else None
+    is_exam = given.exam if given is not None else any(each.exam for each in graded)
+    has_grades = any(each.hand_in and not each.is_other_work and each.trust != "rejected" for each in graded)
+    details.expect(_earlier_version(next(grade_tables.csv_rows(graded, exercises)), has_grades=has_grades))
+    if book is not None:
+        heads = next(grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam))
+        book.expect(_earlier_version(heads, has_grades=has_grades))
     with Progress() as progress:
         grade_all(graded, cluster, cluster.cpus if cluster else usable_cores(), 60 * cpu_minutes, progress)
     grades.note_shared_work(graded)
@@ -93,7 +100,6 @@ def command(
     details.write(spreadsheet(grade_tables.csv_rows(graded, exercises)))
     click.echo(f"Wrote {details.path}.")
     if book is not None:
-        is_exam = given.exam if given is not None else any(each.exam for each in graded)
         if given is None and not names and not is_exam:
             click.echo(
                 "Without --lesson or --exercise, the gradebook includes every exercise that at least one student "
@@ -102,6 +108,17 @@ def command(
         book.write(spreadsheet(grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam)))
         click.echo(f"Wrote {book.path}.")
     return int(any(each.has_problem for each in graded))
+
+
+def _earlier_version(heads: Sequence[object], *, has_grades: bool) -> FileKind:
+    """Returns the kind of table that one with these headings may replace without losing a column or all grades."""
+    def recognises(start: bytes) -> bool:
+        earlier = next(csv.reader(start.decode("utf-8-sig", errors="replace").splitlines()))
+        return has_grades and {each.removeprefix("'") for each in earlier} <= set(map(str, heads))
+
+    if not has_grades:
+        return FileKind("replaced when no hand-in counts", recognises)
+    return FileKind("a table with only the columns of this assignment", recognises)
 
 
 def _lesson_at(path: Path) -> Lesson:
