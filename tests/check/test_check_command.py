@@ -82,6 +82,13 @@ def test_the_default_gate_fails_on_skipped_input_and_both_ways_to_pass_work(tmp_
     assert (accepted.returncode, accepted.stdout.splitlines()[-1]) == (0, "The check passed.")
 
 
+def test_an_empty_input_beside_a_sound_one_fails_the_check(tmp_path):
+    (tmp_path / "web.yaml").write_text(text_of(*sound("web")))
+    (tmp_path / "rendered.yaml").write_text("\n")
+    done = orrery_check("web.yaml", "rendered.yaml", "--quick", "--jobs", "1", folder=tmp_path)
+    assert done.returncode == 1 and "1 unread input" in done.stdout and "it is empty" in done.stdout
+
+
 def test_each_result_of_sarif_has_a_relative_file_and_a_line(tmp_path):
     (tmp_path / "deploy").mkdir()
     (tmp_path / "deploy" / "cart.yaml").write_text(CART)

@@ -108,6 +108,8 @@ def _with_text(path: str, entry: SourceText, most_bytes: int) -> SourceText:
         return _unreadable(entry, error)
     if len(data) > most_bytes:
         raise UnusableInput(f"the input is larger than {MOST_BYTES >> 20} MiB; check one part at a time")
+    if not entry.is_found and not data.strip():  # as after a failed `helm template`
+        return entry._replace(verdict=FileVerdict("not-checked", "it is empty", entry.name))
     try:
         return entry._replace(text=text.decoded(data))
     except text.NotText as error:
