@@ -287,7 +287,7 @@ def test_warnings_are_written_to_standard_error(tmp_path: Path, capsys: pytest.C
         ("kind: List\nitems:\n- kind: Node\n  metadata: {name: a}\n- metadata: {}",
          "bad.yaml, line 5, items[1]: the object has no kind."),
         ("a: &a [*a]", "bad.yaml: line 1"),
-        ("\x00\x01", "bad.yaml: line 1"),
+        ("a: \x01", "bad.yaml: line 1"),
     ],
 )
 def test_an_unreadable_file_is_named_with_the_position(

@@ -132,6 +132,7 @@ def test_the_killed_class_has_everything_after_200_days(old_data, tmp_path, caps
         branches = {each["id"]: each for each in presenter.get("/api/branches").json()}
         assert (branches["b3"]["name"], branches["b3"]["parent"]) == ("No crash", "main")
         assert 14 * SECOND < branches["b3"]["forked_ns"] < 14.3 * SECOND
+        assert "Three objects" not in student.get("/api/branches").text, "the closed exam's task"
         assert "b1" in branches and student.get("/api/objects?branch=b1").is_client_error
 
         def has(branch, resource, namespace, name):

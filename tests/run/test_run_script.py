@@ -120,7 +120,7 @@ def test_a_scripted_headless_run_always_has_the_digest_of_its_trace_file(tmp_pat
 
 
 def test_events_after_the_end_of_a_run_are_not_written_to_the_trace_file(tmp_path: Path) -> None:
-    with trace_file(tmp_path / "run.jsonl") as write:
+    with trace_file(tmp_path / "run.jsonl", ()) as write:
         assert write is not None
         write(b"one\n")
     write(b"two\n")

@@ -137,3 +137,8 @@ def test_an_exam_leaves_only_its_tasks_and_their_terminals(server: LiveServer) -
         presenter.post("class/exam", exam=exam, is_open=False).raise_for_status()
         assert not frame_of(watching, "locks")["is_exam"]
         assert "host" in {each["type"] for each in frame_of(watching, "snapshot")["records"]}
+
+    assert student.record["state"] == "passed" and "SECRET" not in json.dumps(student.snapshot), "after the sitting"
+    for refused in (student.post("fork", t_ns=0), student.post("exercise/help", aid="why"), student.get("recording")):
+        assert refused.status_code == 403 and "stays closed after your sitting" in refused.text
+    assert student.get("courses").status_code == 200

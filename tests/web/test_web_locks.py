@@ -148,3 +148,9 @@ def test_the_presenter_is_told_which_exams_lock_the_class(tmp_path: Path) -> Non
     room.begin_exam(room.device(), "exam").raise_for_status()
     locks = {each["id"]: each["locks_class"] for each in room.presenter.ask("class")["exams"]}
     assert locks == {room.exam: True, "exam": False}
+
+
+def test_the_practice_exam_cannot_begin_during_a_lecturers_exam(tmp_path: Path) -> None:
+    room = ClassInProcess(tmp_path)
+    room.begin_exam(student := room.device()).raise_for_status()
+    assert all("another exam is running" in room.begin_exam(each, "exam").text for each in (student, room.device()))

@@ -19,15 +19,20 @@ class Lock(Flag):
     PICTURES = auto()  # it shows the cluster's state otherwise than a real cluster's tools do
     WHY = auto()  # it names a cause or a fix
     FAULTS = auto()  # it names the faults: opened by Why?, and by an exercise that allows the Repair button
+    REVIEW = auto()  # it explains a task, or lets one try it again: closed for good in a lecturer's exam
 
 
-OPEN, (EXAM, WHOLE_RUN, PICTURES, WHY, FAULTS) = Lock.OPEN, Lock
+OPEN, (EXAM, WHOLE_RUN, PICTURES, WHY, FAULTS, REVIEW) = Lock.OPEN, Lock
 UNDECLARED = EXAM | PICTURES | WHY
 
 _REFUSALS = {
     EXAM: localized(
         "during an exam, only the exam's tasks and their terminals are available",
         "시험 중에는 시험 과제와 그 터미널만 쓸 수 있습니다.",
+    ),
+    REVIEW: localized(
+        "this is a task of your lecturer's exam, so it stays closed after your sitting: ask your lecturer about it",
+        "강사가 출제한 시험의 과제라서 시험이 끝난 뒤에도 열리지 않습니다. 강사에게 문의하세요.",
     ),
     WHOLE_RUN: localized(
         "in a class, an exercise cannot be shared as a run: use 'Hand in' to save your work",
@@ -56,4 +61,4 @@ def refusal_of(lock: Lock, closed: Lock) -> LocalizedText | None:
     """Returns the sentence that refuses something with this lock, or None if it is available."""
     if not lock & closed:
         return None
-    return next(text for each, text in _REFUSALS.items() if each & closed & (lock | EXAM))
+    return next(text for each, text in _REFUSALS.items() if each & closed & (lock | EXAM | REVIEW))

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from orrery.records.locks import EXAM, FAULTS, OPEN, PICTURES, UNDECLARED, WHY, Lock
+from orrery.records.locks import EXAM, FAULTS, OPEN, PICTURES, REVIEW, UNDECLARED, WHY, Lock
 
 Json = Any
 
@@ -45,8 +45,8 @@ _FIXES = (LockedField(WHY, "way_in", None), LockedField(WHY, "remedies", ()), Lo
 
 RECORD_FIELDS: Mapping[str, tuple[LockedField, ...]] = {
     "exercise": (
-        LockedField(EXAM, "hints", ()), LockedField(EXAM, "worked", ()), LockedField(EXAM, "debrief", None),
-        LockedField(EXAM, "goals.expected", _NO_WORDS), LockedField(EXAM, "goals.found", _NO_WORDS),
+        LockedField(REVIEW, "hints", ()), LockedField(REVIEW, "worked", ()), LockedField(REVIEW, "debrief", None),
+        LockedField(REVIEW, "goals.expected", _NO_WORDS), LockedField(REVIEW, "goals.found", _NO_WORDS),
     ),
     "decision": _FIXES,
     "component": (LockedField(WHY, "reason", ""), LockedField(WHY, "blocked", "")),

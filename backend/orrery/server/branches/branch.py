@@ -132,6 +132,7 @@ class BranchExercise:
     def __init__(self) -> None:
         self.is_attempt = False  # a student's attempt or its copy, and not an ordinary branch from one
         self.is_private = False  # one of those, or a branch from one: classmates must not see it
+        self.is_sealed = False  # it has a task of a lecturer's exam, which is never explained to students
         self.allowed: tuple[str, ...] | None = None  # its attempt's aids and shortcuts, once its run has reported them
         self.help = TakenHelp()  # that its attempt gets, if its run does not have it
         self.ends_s = 0.0  # when the time of its exam is up, in Unix seconds; 0: never
@@ -146,7 +147,7 @@ class BranchExercise:
         self.ends_s = ends_s
 
     def inherit(self, parent: BranchExercise) -> None:
-        self.is_private = parent.is_private
+        self.is_private, self.is_sealed = parent.is_private, parent.is_sealed
 
     def follow(self, on_progress: Callable[[AttemptProgress], object]) -> None:
         """Passes on the progress: now, if it is known, and whenever it changes."""

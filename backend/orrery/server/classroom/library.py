@@ -40,7 +40,7 @@ class LessonLibrary:
         found = built_in(lesson_id).lesson if lesson_id in BUILT_IN else self.all().get(lesson_id)
         if found is None and lesson_id in (*self.own_exams(), *exam_names()):
             raise ValueError(localized(
-                "this is a practice exam: start it under Exercises", "모의시험입니다. 실습 목록에서 시작하세요."
+                "this is an exam: start it under Exercises", "시험입니다. 실습 목록에서 시작하세요."
             ))
         if found is None and lesson_id in self.courses():
             raise ValueError(localized("this is a course: open it under Course", "코스입니다. 코스 화면에서 여세요."))

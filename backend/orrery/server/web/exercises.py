@@ -31,9 +31,7 @@ from orrery.teaching.exercises.hand_in import read_hand_in
 from orrery.teaching.lessons.library import exam_names
 
 
-def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: People) -> None:
-    exams = ExamService(manager, service)
-
+def add(api: APIRouter, manager: RunManager, service: ExerciseService, exams: ExamService, people: People) -> None:
     def meant_by(asked: ExerciseRequest, student: str, branch: str) -> AttemptKey:
         """Without an exam's id, a request may still be about the exam's attempt that the student works on."""
         shown = service.branches.attempt_in(manager.branches.get(branch), or_copy=True)

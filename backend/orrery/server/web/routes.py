@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from enum import Enum
 from typing import NamedTuple
 
-from orrery.records.locks import EXAM, OPEN, PICTURES, UNDECLARED, WHOLE_RUN, WHY, Lock
+from orrery.records.locks import EXAM, OPEN, PICTURES, REVIEW, UNDECLARED, WHOLE_RUN, WHY, Lock
 
 MIB = 1 << 20
 
@@ -64,14 +64,14 @@ ROUTES: Mapping[str, RouteRule] = {
     # People
     **_all(Need.LOOK, CLASS, OPEN, "GET", "/api/access /api/access/code.svg"),
     **_all(Need.LOOK, CLASS, OPEN, "POST", "/api/access/presenter /api/access/code /api/access/leave"),
-    "POST /api/access/branch": RouteRule(Need.LOOK, CLASS, EXAM, 4 * MIB),
+    "POST /api/access/branch": RouteRule(Need.LOOK, CLASS, REVIEW, 4 * MIB),
     "POST /api/access/view": RouteRule(Need.PRESENT, CLASS, EXAM),
     # The class list and exams
     **_all(Need.PRESENT, CLASS, EXAM, "GET", "/api/class /api/class/codes.csv /api/class/points.csv"),
     **_all(Need.PRESENT, CLASS, EXAM, "POST", "/api/class/list /api/class/list/remove /api/class/code /api/class/exam"),
     # Branches
     "GET /api/branches": RouteRule(Need.LOOK, SERVER, EXAM),
-    "POST /api/fork": RouteRule(Need.MAKE_BRANCH, SERVER, EXAM, 4 * MIB),
+    "POST /api/fork": RouteRule(Need.MAKE_BRANCH, SERVER, REVIEW, 4 * MIB),
     "POST /api/open": RouteRule(Need.MAKE_BRANCH, SERVER, EXAM, 32 * MIB),
     "POST /api/branch": RouteRule(Need.ACT, SERVER, EXAM),
     "POST /api/run": RouteRule(Need.PRESENT, SERVER, EXAM),
@@ -95,7 +95,7 @@ ROUTES: Mapping[str, RouteRule] = {
     "GET /api/exercises": RouteRule(Need.LOOK, CLASS, OPEN),
     "POST /api/exercise": RouteRule(Need.LOOK, SERVER, EXAM, serves_exams=True),
     "GET /api/courses": RouteRule(Need.LOOK, CLASS, EXAM),
-    **_all(Need.ACT, SERVER, EXAM, "POST", "/api/exercise/help /api/exercise/step"),
+    **_all(Need.ACT, SERVER, REVIEW, "POST", "/api/exercise/help /api/exercise/step"),
     "POST /api/exercises/hand-in": RouteRule(Need.LOOK, CLASS, EXAM, serves_exams=True),
     "POST /api/exercises/resume": RouteRule(Need.LOOK, CLASS, EXAM, 32 * MIB),
     "GET /api/roster": RouteRule(Need.PRESENT, CLASS, EXAM),

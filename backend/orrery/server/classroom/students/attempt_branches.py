@@ -11,6 +11,7 @@ from orrery.server.branches.branch_starter import RunCopy
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.branches.run_store import StoreError
 from orrery.server.classroom.students.kept import KeptAttempt, KeptAttempts
+from orrery.server.classroom.students.running_exams import locks_class
 from orrery.teaching.exercises.hand_in import RUNS_ON_S
 from orrery.teaching.exercises.progress import AttemptProgress, TakenHelp
 
@@ -20,6 +21,7 @@ MOST_PLAYING = 3  # attempts of one student, unless more are in use
 MOST_IN_USE = 6  # by one student of a class
 LOOK_S = 0.01
 ALIAS = "exercise"  # in the place of a branch, for real clients: the attempt that a student has opened last
+PRIVATE_TASK = "비공개 과제 / Private task"  # the name of its branch, which the whole class can see
 
 
 class AttemptBranches:
@@ -79,6 +81,7 @@ class AttemptBranches:
         if branch.exercise.progress is None:
             attempt.keep_result_of_other_release()
         attempt.branch, self._used_s[attempt] = branch, time.monotonic()
+        _seal(branch, attempt)
         branch.usage.note_use()
         branch.exercise.begin(attempt.progress.help, ends_s)
         branch.exercise.follow(note)
@@ -97,6 +100,7 @@ class AttemptBranches:
         """Makes a branch the student's one copy, and deletes the earlier one."""
         earlier = self._copies.get(attempt.key.student)
         self._copies[attempt.key.student] = (copy, attempt)
+        _seal(copy, attempt)
         if earlier is not None:
             self.delete(earlier[0].folder)
 
@@ -185,3 +189,10 @@ def student_in(alias: str) -> str | None:
     """Returns the student of an alias; None for the id of a branch."""
     first, _, student = alias.partition("-")
     return student if first == ALIAS else None
+
+
+def _seal(branch: Branch, attempt: KeptAttempt) -> None:
+    """Hides the title and the explanations of a task from a lecturer's exam."""
+    if attempt.key.exam and locks_class(attempt.key.exam):
+        branch.exercise.is_sealed = True
+        branch.rename(PRIVATE_TASK)

@@ -1,6 +1,6 @@
 """Begins, ends and closes exams. Requests raise ValueError."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable
 
 from orrery.kernel import localized
 from orrery.records.student_work import ReplayCheck
@@ -8,11 +8,14 @@ from orrery.server.branches.run_manager import RunManager
 from orrery.server.classroom.students.catalogue import exercises_of
 from orrery.server.classroom.students.exercise_service import ExerciseService
 from orrery.server.classroom.students.kept import AttemptKey, KeptAttempt
+from orrery.server.classroom.students.running_exams import locks_class
 
 
 class ExamService:
-    def __init__(self, manager: RunManager, service: ExerciseService) -> None:
-        self._manager, self._service = manager, service
+    """`binds` tells whether the rules of a running exam apply to a student."""
+
+    def __init__(self, manager: RunManager, service: ExerciseService, binds: Callable[[str], bool]) -> None:
+        self._manager, self._service, self._binds = manager, service, binds
 
     async def begin(self, student: str, exam: str) -> None:
         service = self._service
@@ -25,6 +28,11 @@ class ExamService:
                 raise ValueError(localized(
                     "this exam is not open: wait until your lecturer opens it",
                     "지금은 응시할 수 없는 시험입니다. 강사가 시험을 열 때까지 기다리세요.",
+                ))
+            if student and not locks_class(exam) and self._binds(student):
+                raise ValueError(localized(
+                    "the practice exam is closed while another exam is running: try again when that has ended",
+                    "다른 시험이 진행 중일 때는 모의시험을 볼 수 없습니다. 그 시험이 끝난 뒤 다시 시도하세요.",
                 ))
             if exam in catalogue.own_exams:
                 service.exam_files.keep(exam, lesson)

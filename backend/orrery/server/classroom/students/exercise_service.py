@@ -21,7 +21,7 @@ from orrery.server.branches.connection import RunCallFailed, RunLost
 from orrery.server.branches.run_manager import NotReady, RunManager
 from orrery.server.classroom.hand_in_key import own_key
 from orrery.server.classroom.lesson_service import LessonService
-from orrery.server.classroom.students.attempt_branches import MOST_PLAYING, AttemptBranches, student_in
+from orrery.server.classroom.students.attempt_branches import MOST_PLAYING, PRIVATE_TASK, AttemptBranches, student_in
 from orrery.server.classroom.students.catalogue import ExerciseCatalogue, catalogue_of
 from orrery.server.classroom.students.exam_files import ExamFiles
 from orrery.server.classroom.students.exams import ExamClocks
@@ -38,7 +38,6 @@ MOST_WAITING = 4  # requests of one student
 NOT_BEGUN = localized(
     "you have not started this exercise: open it first", "아직 시작하지 않은 실습입니다. 먼저 여세요.",
 )
-PRIVATE_TASK = "비공개 과제 / Private task"  # the name of its branch, which the whole class can see
 SECTIONS_AHEAD = 3  # of the lesson, with the current one: their exercises are prepared
 IN_A_BROWSER = localized(
     "this exercise runs in your browser: choose 'Move to the server' on the page",

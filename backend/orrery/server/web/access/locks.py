@@ -35,7 +35,9 @@ class Locks:
             return OPEN
         exercise = branch.exercise
         closed = WHOLE_RUN if student and exercise.is_private else OPEN
-        if exercise.allowed is not None or exercise.is_private:
+        if student and exercise.is_sealed:  # classmates may still have to take that exam
+            closed = ~EXAM
+        elif exercise.allowed is not None or exercise.is_private:
             closed |= closed_by(exercise.allowed or ())
         return closed if branch.owner == student else closed & ~PICTURES  # the presenter looks at it, or shows it
 
