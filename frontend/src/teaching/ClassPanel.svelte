@@ -6,6 +6,7 @@
   import { attempt } from '../actions/actions';
   import { apiOf } from '../state/api';
   import { serverUrl } from '../backends/backend';
+  import '../text/later';
   import { localize, t } from '../text/index.svelte';
   import type { ClassView, ExamRoster } from '../wire';
   import { polled, studentName } from './roster.svelte';

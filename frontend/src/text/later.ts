@@ -2,6 +2,7 @@
 import { en } from './en';
 import { charts } from './en/charts';
 import { check } from './en/check';
+import { classPanel } from './en/classPanel';
 import { clip } from './en/clip';
 import { events } from './en/events';
 import { explain } from './en/explain';
@@ -15,6 +16,7 @@ import { workloads } from './en/workloads';
 import { ko } from './ko';
 import { charts as chartsInKorean } from './ko/charts';
 import { check as checkInKorean } from './ko/check';
+import { classPanel as classPanelInKorean } from './ko/classPanel';
 import { clip as clipInKorean } from './ko/clip';
 import { events as eventsInKorean } from './ko/events';
 import { explain as explainInKorean } from './ko/explain';
@@ -29,6 +31,7 @@ import { workloads as workloadsInKorean } from './ko/workloads';
 const english = {
   ...charts,
   ...check,
+  ...classPanel,
   ...clip,
   ...events,
   ...explain,
@@ -43,6 +46,7 @@ const english = {
 const korean: Record<keyof typeof english, string> = {
   ...chartsInKorean,
   ...checkInKorean,
+  ...classPanelInKorean,
   ...clipInKorean,
   ...eventsInKorean,
   ...explainInKorean,

@@ -6,6 +6,7 @@ import { atlas } from './atlas';
 import { branches } from './branches';
 import type { charts } from './charts';
 import type { check } from './check';
+import type { classPanel } from './classPanel';
 import type { clip } from './clip';
 import { course } from './course';
 import type { events } from './events';
@@ -68,4 +69,4 @@ export const en = {
 } as const;
 
 /** With those of `../later.ts`. */
-export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof clip & typeof events & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights & typeof subject & typeof sequence & typeof workloads);
+export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof classPanel & typeof clip & typeof events & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights & typeof subject & typeof sequence & typeof workloads);
