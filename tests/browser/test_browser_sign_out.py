@@ -6,6 +6,7 @@ import pytest
 from browser_stage import Stage
 from playwright.sync_api import Page, expect
 from site_visits import until_kept
+from waiting import until
 
 import classroom
 from classroom import Member
@@ -21,7 +22,7 @@ task: Label cp-1.
 start: {cluster: small}
 goals: [{id: has, text: It has the label, check: "'done' in objects['nodes/cp-1'].metadata.labels"}]
 """
-CHOOSE_SERVER = "localStorage['orrery-class /'] ??= JSON.stringify({holder: 'test', usesServer: true})"
+CHOOSE_SERVER = "if (location.host) localStorage['orrery-class /'] ??= JSON.stringify({holder: 't', usesServer: true})"
 PROGRESS = {"format": "progress/1", "done": ["hanas-chapter"], "missed": []}
 STORED = "async () => JSON.stringify([{...localStorage}, {...sessionStorage}, await indexedDB.databases()])"
 
@@ -48,9 +49,8 @@ def codes(presenter) -> list[str]:
 
 def computer(chromium, server, script: str, code: str) -> Page:
     context = chromium.new_context(locale="en-US", viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
+    context.add_init_script(script)  # signing out removes the choice, and a cluster in the browser is slow to start
     page = context.new_page()
-    page.goto(f"{server.address}/healthz")
-    page.evaluate(script)
     page.goto(f"{server.address}/#/exercises")
     page.get_by_test_id("enter-code").click()
     enter(page, code)
@@ -88,18 +88,24 @@ def test_the_next_student_finds_nothing_in_any_tab(chromium, server, presenter, 
     page.evaluate("text => localStorage['orrery-course'] = text", json.dumps(PROGRESS))
     page.evaluate("localStorage['a-key-added-later'] = 'Hana'; localStorage['orrery-drawer'] = '0.42'")
     page.reload()
-    terminal, away = page.context.new_page(), page.context.new_page()
-    for tab in (terminal, away):
-        tab.goto(page.url)
-        tab.evaluate("sessionStorage['orrery-drafts'] = JSON.stringify([['pod.yaml', 'name: hanas-draft']])")
+    terminal, away, manual = (page.context.new_page() for _ in range(3))
+    for tab, path, name in ((terminal, "#/exercises", "pod"), (away, "#/exercises", "old"), (manual, "manual/", "job")):
+        tab.goto(f"{server.address}/{path}")
+        tab.evaluate("name => sessionStorage['orrery-drafts'] = JSON.stringify([[name, `hanas-${name}`]])", name)
     away.goto(f"{server.address}/healthz")
+    terminal.get_by_test_id("signed-in").wait_for()
     type_in_exercise(terminal, "echo hanas-$((6 * 7))", "hanas-42")
+    terminal.evaluate("delete localStorage['orrery-terminal']")  # as in an exam, only the tab's memory has the command
+    terminal.get_by_test_id("tools").click()
+    terminal.get_by_test_id("paste-yaml").click()
+    terminal.get_by_test_id("yaml-text").fill("hanas-yaml")
 
     page.bring_to_front()
     page.get_by_test_id("sign-out").click()
     expect(page.get_by_test_id("sign-out-yes")).to_be_enabled()
     assert json.loads(saved(page, "orrery-progress.json")) == PROGRESS
-    assert all(each in saved(page, "orrery-texts.txt") for each in ("echo hanas-", "name: hanas-draft"))
+    parts = ("Commands =====\necho hanas-", "pod =====\nhanas-pod", "job =====\nhanas-job", "JSON =====\nhanas-yaml")
+    until(lambda: all(map(saved(page, "orrery-texts.txt").count, parts)))
     page.route("**/api/access/leave", lambda route: route.abort(), times=1)
     page.get_by_test_id("sign-out-yes").click()
     expect(page.get_by_test_id("not-signed-out")).to_be_visible()
@@ -110,6 +116,9 @@ def test_the_next_student_finds_nothing_in_any_tab(chromium, server, presenter, 
     for tab in (page, terminal, away):
         expect(tab.get_by_test_id("enter-code")).to_be_visible()
         assert "hana" not in (tab.evaluate(STORED) + tab.content()).lower()
+    until(lambda: "hana" not in manual.evaluate(STORED).lower())
+    for tab in (terminal, away, manual):
+        tab.close()
     assert page.evaluate("localStorage['orrery-drawer']") == "0.42"
 
     # A new code locks the page. Its student keeps the work, and any other student does not get it.

@@ -5,6 +5,7 @@
   import Icon from '../parts/Icon.svelte';
   import { t } from '../text/index.svelte';
   import { apply } from '../actions/actions';
+  import { noteTyped } from '../model/typedTexts';
   import { freshName, sampleDeployment } from './sampleDeployment';
   import { defineImage, dialogs } from '../state/dialogs.svelte';
 
@@ -19,6 +20,8 @@
     void dialogs.draft;
     if (open) untrack(reset);
   });
+
+  $effect(() => noteTyped('orrery-pasted', text === sample ? null : text));
 
   /** Runs when the dialog opens or gets a draft. A change in the cluster must not clear what is being read or typed. */
   function reset(): void {

@@ -4,16 +4,17 @@
   import Icon from '../../parts/Icon.svelte';
   import { attempt } from '../../actions/actions';
   import { download } from '../../actions/download';
-  import { storedEntries, storedStudent } from '../../model/browserData';
+  import { storedStudent } from '../../model/browserData';
   import { access } from '../../state/access.svelte';
   import { t } from '../../text/index.svelte';
   import { learner } from '../../views/course/learner.svelte';
-  import { askOtherTabs, clusters, workText } from './browserWork';
+  import { askOtherTabs, clusters, ownEntries } from './browserWork';
+  import { workTexts } from './workTexts';
 
   const { hasUnsent }: { hasUnsent: boolean } = $props();
-  let entries = $state.raw(storedEntries());
+  let entries = $state.raw(ownEntries());
   let wrong = $state('');
-  const texts = $derived(workText(entries));
+  const texts = $derived(workTexts(entries));
   const { progress } = $derived(learner);
   const name = access.view.name || storedStudent();
   const files = $derived([
@@ -23,7 +24,7 @@
     ...(progress.done.length + progress.missed.length > 0
       ? [{ title: t('class.save.progress'), file: 'orrery-progress.json', text: async () => JSON.stringify(progress) }]
       : []),
-    ...(texts ? [{ title: t('class.save.texts'), file: 'orrery-texts.txt', text: async () => texts }] : []),
+    ...(texts.text ? [{ title: texts.title, file: 'orrery-texts.txt', text: async () => texts.text }] : []),
     ...(clusters?.branches ?? [])
       .filter(({ is_private }) => !is_private)
       .map(({ id, name }) => ({

@@ -50,7 +50,12 @@ export const access = {
   'class.saveFirst': 'This work exists only in this browser. Save whatever you want to keep:',
   'class.save.attempts': 'Exercises',
   'class.save.progress': 'Course progress',
-  'class.save.texts': 'Drafts and commands',
+  'class.texts.drafts': 'Drafts',
+  'class.texts.commands': 'Commands',
+  'class.texts.output': 'Terminal output',
+  'class.texts.draft': 'Draft of {name}',
+  'class.texts.fixes': 'Fixes applied in the check',
+  'class.texts.other': 'Other text',
   'class.save.branch': 'Branch “{name}”',
   'class.signedOut':
     'You were signed out, possibly because your lecturer gave you a new code. Enter your current code to continue. Another student’s code removes the work in this browser.',

@@ -44,7 +44,12 @@ export const access = {
   'class.saveFirst': '다음 작업은 이 브라우저에만 있습니다. 필요한 것은 저장하세요.',
   'class.save.attempts': '실습',
   'class.save.progress': '코스 진도',
-  'class.save.texts': '초안과 명령',
+  'class.texts.drafts': '초안',
+  'class.texts.commands': '명령',
+  'class.texts.output': '터미널 출력',
+  'class.texts.draft': '{name} 초안',
+  'class.texts.fixes': '검사에서 적용한 수정',
+  'class.texts.other': '기타 텍스트',
   'class.save.branch': '“{name}” 브랜치',
   'class.signedOut':
     '로그아웃되었습니다. 강사가 코드를 새로 발급했을 수 있습니다. 계속하려면 현재 코드를 입력하세요. 다른 학생의 코드를 입력하면 이 브라우저의 작업은 삭제됩니다.',

@@ -1,4 +1,5 @@
 /** Edited texts that were not applied yet, by object. They survive a reload, until they are applied or discarded. */
+import { noteTyped } from '../../model/typedTexts';
 
 export interface Draft {
   text: string;
@@ -30,6 +31,7 @@ export function draftOf(key: string): Draft | null {
 export function keepDraft(key: string, draft: Draft | null): void {
   if (draft) kept.set(key, draft);
   else kept.delete(key);
+  noteTyped(key, draft);
   try {
     if (draft) sessionStorage.setItem(key, JSON.stringify(draft));
     else sessionStorage.removeItem(key);

@@ -8,6 +8,7 @@ import { currentBranch, PREPARED } from '../../state/currentBranch.svelte';
 import { exercise } from '../../state/exercise.svelte';
 import { keepValue, keptValue } from '../../model/kept';
 import type { PageSocket } from '../../model/socket';
+import { noteTyped } from '../../model/typedTexts';
 import { backend } from '../../backends/current';
 import { settings } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
@@ -41,6 +42,9 @@ const AGAIN_MS = 1500;
 const REFUSED = 1008;
 const MAX_TYPED = 64 << 10;
 const CARRY_MS = 3000;
+
+/** The lines of all of this tab's terminals. The storage has only one terminal's, and none of an exam. */
+let entered: string[] = [];
 
 export class Shell {
   kind = $state<Kind>('connecting');
@@ -433,6 +437,8 @@ export class Shell {
     this.screen.redraw();
     const text = this.editor.take();
     if (!store.inExam) keepValue(KEY, this.editor.history);
+    entered = [...entered, text].slice(-MAX_HISTORY);
+    noteTyped(KEY, entered);
     this.screen.write('\r\n');
     this.kind = 'busy';
     if (begins) [this.host, this.command] = [IN_A_POD.exec(text)?.[1] ?? this.host, text || this.command];

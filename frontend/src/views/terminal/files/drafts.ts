@@ -1,4 +1,5 @@
 /** Unsaved texts of the editor, by file. They outlast a lost connection and a reload, but not the browser's tab. */
+import { noteTyped } from '../../../model/typedTexts';
 
 const KEY = 'orrery-drafts';
 
@@ -22,6 +23,7 @@ export function keepDraft(file: string, text: string | null): void {
   const kept = all();
   kept.delete(file);
   if (text !== null) kept.set(file, text);
+  noteTyped(KEY, [...kept]);
   try {
     sessionStorage.setItem(KEY, JSON.stringify([...kept]));
   } catch {
