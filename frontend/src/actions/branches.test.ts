@@ -108,3 +108,8 @@ it('names an unnamed branch after its start time, in the language of the page', 
   expect(names('en')).toEqual(['from 00:00:44', 'What if?', 'main']);
   expect(names('ko')).toEqual(['00:00:44에서', 'What if?', 'main']);
 });
+
+it("names a private task's branch in the language of the page", () => {
+  settings.language = 'en';
+  expect(branchName({ id: 'b1', name: '비공개 과제 / Private task' })).toBe('Private task');
+});

@@ -4,7 +4,7 @@ import { currentBranch } from '../state/currentBranch.svelte';
 import { backend } from '../backends/current';
 import { store } from '../state/store.svelte';
 import { clockText } from '../text/format';
-import { localize, t } from '../text/index.svelte';
+import { inBoth, localize, t } from '../text/index.svelte';
 import type { BranchView } from '../wire';
 import { holding } from './holding.svelte';
 import { newBranches } from './newBranches.svelte';
@@ -23,6 +23,8 @@ const onScreen = () => store.run?.branch ?? currentBranch.id;
 /** The branch's name; unnamed ones get a name in the page's language. */
 export function branchName(branch: { id: string; name: string; forked_ns?: number | null }): string {
   if (branch.id === 'main' && branch.name === 'main') return t('branch.main');
+  const { ko, en } = inBoth('branch.privateTask');
+  if (branch.name === `${ko} / ${en}`) return t('branch.privateTask'); // PRIVATE_TASK of exercise_service.py
   const forkedNs = branch.forked_ns ?? null;
   return forkedNs !== null && branch.name === second(forkedNs) ? t('branch.at', { time: branch.name }) : branch.name;
 }

@@ -102,6 +102,13 @@
     max-width: min(11rem, 100%);
   }
 
+  /* A narrow phone has room for the name or for the count. */
+  @media (max-width: 480px) {
+    .chip .tag {
+      display: none;
+    }
+  }
+
   .chip:hover,
   .chip[aria-expanded='true'] {
     color: var(--ink);

@@ -1,6 +1,7 @@
 export const branches = {
   'branch.label': 'Branches',
   'branch.main': 'main',
+  'branch.privateTask': 'Private task',
   'branch.at': 'from {time}',
   'branch.here': 'Branch here',
   'branch.hereHint': 'Start a new branch from the moment shown',

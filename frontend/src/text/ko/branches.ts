@@ -1,6 +1,7 @@
 export const branches = {
   'branch.label': '브랜치',
   'branch.main': 'main',
+  'branch.privateTask': '비공개 과제',
   'branch.at': '{time}에서',
   'branch.here': '여기서 브랜치 만들기',
   'branch.hereHint': '화면의 이 순간에서 시작하는 새 브랜치',
