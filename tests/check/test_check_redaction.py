@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 from manual import ROOT
-from own_applications import checked, other, prepared, service, settings, text_of, workload
+from own_applications import causes_in, checked, other, prepared, service, settings, text_of, workload
 
 from orrery.check.copiers import LocalCopier
 from orrery.check.formats.json_report import as_json
@@ -216,6 +216,50 @@ def test_simulated_programs_still_start_and_log_in():
     assert settled.layout.services["default/api"].needs == ("default/store",)
     kept = pickle.dumps(application)
     assert [each for each in (b"w0rd", b"quince", b"Zk81", b"Jq77", b"Vb55", b"Hh42", b"baker") if each in kept] == []
+
+
+def script(text, **variables):
+    env = [{"name": name, "value": value} for name, value in variables.items()]
+    return {"image": "busybox:1.36", "command": ["sh", "-c", text], "env": env}
+
+
+def starting_with(name, *scripts):
+    inits = [{"name": f"init{number}", **each} for number, each in enumerate(scripts)]
+    return workload(name, container={"readinessProbe": None}, pod={"initContainers": inits})
+
+
+@pytest.mark.integration
+def test_a_script_that_fails_on_a_placeholder_keeps_its_findings():
+    grep = script('echo "$MODE" | grep -q prod', MODE="production-eu")
+    length = script("[ ${#KEY} -ge 32 ]", KEY="Zq0123456789abcdef0123456789abcdef01")
+    unprobed = [
+        starting_with("decode", script('echo "$K" | base64 -d > /tmp/k', K="WnE5OXNlY3JldA==")),
+        starting_with("length", length), starting_with("grep", grep), starting_with("twice", grep, length),
+        starting_with("case", script('case "$MODE" in prod*) exit 0;; *) exit 1;; esac', MODE="production-eu")),
+        workload("hook", container={
+            "readinessProbe": None, "env": grep["env"],
+            "lifecycle": {"postStart": {"exec": {"command": grep["command"]}}},
+        }),
+    ]
+    probed = workload("probe", container={
+        **script("echo STATUS_SERVING > /tmp/s; exec httpd -f -p 8080"),
+        "readinessProbe": {"exec": {"command": ["sh", "-c", "grep -q SERV /tmp/s"]}},
+    })
+    broken = [  # whatever their values are
+        starting_with("exits", script("exit 1")),
+        workload("port", container={"env": grep["env"], "readinessProbe": {"httpGet": {"port": "web"}}}),
+    ]
+    names = [each["metadata"]["name"] for each in (*unprobed, probed)]
+    report = checked(*unprobed, probed, *broken, *map(service, (*names, "exits", "port")), quick=True)
+    found = causes_in(report)
+    assert {name for cause, name in found if cause == "one-replica"} == {*names}
+    assert {name for cause, name in found if cause == "no-readiness-probe"} == {*names} - {"probe"}
+    assert [each.path for each in report.findings if each.cause == "never-works"] == [
+        "spec.template.spec.containers[0].readinessProbe.httpGet.port"
+    ]
+    doubted = [each for each in report.unchecked if "only because values were replaced" in each.reason]
+    assert {each.subject.rpartition("/")[2] for each in doubted} == {*names}
+    assert not any(each in str(report) for each in ("production-eu", "Zq0123", "WnE5", "STATUS_SERVING"))
 
 
 @pytest.mark.integration

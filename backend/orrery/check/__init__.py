@@ -3,6 +3,7 @@
     pipeline         the whole check, step by step: begin here
     input/           turns files into an application: a cluster and the objects to create in it
     settled_cluster  the application, deployed and at rest; `judged_layout` is the part that the report is about
+    failed_starts    the stand-ins for programs that may have failed only because of a placeholder
     defects/         what is wrong before any failure
     plan             the choice of failures
     failure_trials   the trial of these failures, on the copies that `copiers` make

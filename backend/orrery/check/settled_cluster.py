@@ -3,9 +3,8 @@
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from orrery.check.failed_starts import with_more_stand_ins
 from orrery.check.input.application import OwnApplication
-from orrery.check.input.placeholders import references_in
-from orrery.check.input.pod_specs import repositories_in
 from orrery.check.judged_layout import own_part
 from orrery.machinery.objects import Object
 from orrery.run.trials.failures import TrialFailure
@@ -65,23 +64,20 @@ class SettledCluster:
 
 
 def settle_first_placement(application: OwnApplication, *, shortcuts: bool = True) -> SettledCluster:
-    """Deploys the application to empty nodes. A simulated program may fail on a ConfigMap or Secret that the real
-    one accepts, so it is tried again as a stand-in. Use the application in the returned cluster's recipe."""
-    settled = SettledCluster(Recipe(application, 1, shortcuts))
-    plain = dict(application.config.images.assumed.plain)
-    failing = {
-        key: images for key, each in settled.layout.workloads.items()
-        if each.problem and key not in application.unchecked and each.nodes and all(each.nodes)
-        and any(references_in(each.template["spec"]))
-        and (images := [name for name in repositories_in(each.template["spec"]) if name not in plain])
-    }
-    if not failing:
-        return settled
-    application = application.with_stand_ins([name for images in failing.values() for name in images])
-    application = replace(application, failed_starts={key: settled.layout.workloads[key] for key in failing})
-    second = SettledCluster(Recipe(application, 1, shortcuts))
-    has_helped = any(key in failing and not each.problem for key, each in second.layout.workloads.items())
-    return second if has_helped else settled
+    """Deploys the application to empty nodes. A simulated program may fail on a placeholder, ConfigMap or Secret
+    although the real one works, so it is tried again as a stand-in. Use the application in the returned cluster's
+    recipe."""
+    best = last = SettledCluster(Recipe(application, 1, shortcuts))
+    while retried := with_more_stand_ins(last.recipe.application, last.layout):
+        last = SettledCluster(Recipe(retried, 1, shortcuts))
+        if _working(last).intersection(retried.failed_starts) - _working(best):
+            best = last
+    return best
+
+
+def _working(settled: SettledCluster) -> set[str]:
+    """Returns the workloads that have become ready."""
+    return {key for key, each in settled.layout.workloads.items() if not each.problem}
 
 
 def settle_placement(application: OwnApplication, placement: int) -> SettledCluster:

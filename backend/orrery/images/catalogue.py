@@ -69,6 +69,7 @@ BUILT_IN: tuple[ContainerImage, ...] = tuple(
 
 
 USUAL_STARTUP_NS = SECOND
+STAND_IN_VARIABLE = "ORRERY_STAND_IN"  # in somebody's own application, gives one container a plain stand-in
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,8 +115,10 @@ class Catalogue:
 
     def find(self, reference: Reference, use: ContainerPurpose | None = None) -> ContainerImage:
         """The image as it is defined, or else the built-in one, or a stand-in."""
-        if reference.name in self._plain and (use is not None or str(reference) != self.sandbox):
-            return replace(plain_stand_in(reference, use, self._plain[reference.name]), known=SOFTWARE)
+        is_marked = self._all_exist and use is not None and STAND_IN_VARIABLE in use.environment
+        if is_marked or (reference.name in self._plain and (use is not None or str(reference) != self.sandbox)):
+            startup_ns = self._plain.get(reference.name, USUAL_STARTUP_NS)
+            return replace(plain_stand_in(reference, use, startup_ns), known=SOFTWARE)
         image, definition = self._built_in(reference, use), self.defined.find(reference)
         if definition is None:
             return image

@@ -84,10 +84,10 @@ def _failed_starts(application: OwnApplication, layout: ClusterLayout) -> Iterat
     for key, failed in application.failed_starts.items():
         if key in layout.workloads and not layout.workloads[key].problem:
             yield doubt(application, key, "", localized(
-                "it was checked with stand-ins after it failed to start, which may be due to redacted secrets or to "
-                "the limits of the simulation: {reason}",
-                "시작되지 않아 대체 프로그램으로 검사했습니다. 가린 비밀 값이나 시뮬레이션의 한계 때문일 수 있습니다: "
-                "{reason}",
+                "it was checked with stand-ins after it failed to start, possibly only because values were replaced "
+                "by placeholders or because of the limits of the simulation: {reason}",
+                "시작되지 않아 대체 프로그램으로 검사했습니다. 값을 임시 값으로 바꿨기 때문이거나 시뮬레이션의 한계 "
+                "때문일 수 있습니다: {reason}",
                 reason=diagnosis_of(failed, failed.blockage) if failed.blockage else failed.problem,
             ), "start")
 

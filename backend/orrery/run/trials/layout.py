@@ -64,6 +64,7 @@ class PlacedWorkload:
     start_ns: int
     blockage: Blockage | None
     ready: int  # how many of its Pods work
+    failing: tuple[str, ...] = ()  # the containers that have run, but have restarted or are not ready
 
     @property
     def kind(self) -> str:
@@ -142,6 +143,7 @@ def layout_of(
         workloads[key] = PlacedWorkload(
             key, document, wanted, tuple(pod.node for pod in own), allowed, problem, start_ns, blockage,
             sum(has_started(cluster, pod) for pod in own) if problem else len(own),
+            tuple(dict.fromkeys(name for pod in own if problem for name in _failing_containers(pod.document))),
         )
     services = placed_services(evidence, objects, reach, pods, {
         key: [pod.document for pod in pods.by_workload.get(key, {}).values()] or [each.template]
@@ -187,6 +189,14 @@ def _problem(
     if warning := pods.warnings.get(key):
         return warning, of_refusal(evidence, owner, warning)
     return localized("its Pods were not created", "Pod가 만들어지지 않았습니다"), None
+
+
+def _failing_containers(pod: Object) -> Iterator[str]:
+    """Yields the containers that have run, but have restarted or are not ready."""
+    for status in statuses(pod):
+        has_run = status.get("lastState") or "waiting" not in status.get("state", {})
+        if status.get("restartCount") or (has_run and not status.get("ready")):
+            yield status["name"]
 
 
 def _last_words(cluster: Cluster, pod: WorkloadPod) -> str:

@@ -17,12 +17,18 @@ _PIECE = re.compile(
 _SHORT_OPTIONS = re.compile(r"[A-Za-z]{1,5}|[A-Za-z]{1,3}\d{1,5}")
 _SMALL = re.compile(r"[A-Za-z](?:-[A-Za-z\d])?|\d{1,5}(?:-\d{1,2}|(?i:[kmgt]i?b?|[mun]?s|[bdhw]|e\d))?")
 _ORDINAL = re.compile(r"-\d{1,3}$")
+_SUBSTITUTE = re.compile(rf"{NUMBERED.pattern}|(?<!\d)10\d{{4,}}")
 
 
 @cache
 def known_words() -> frozenset[str]:
     """Returns the words in the code of the simulated programs and of the rules, in lower case."""
     return frozenset(KNOWN_WORDS.read_text(encoding="utf-8").split())
+
+
+def has_placeholder(text: str) -> bool:
+    """Tells whether a text contains a placeholder, or what may be the substitute for a long number."""
+    return _SUBSTITUTE.search(text) is not None
 
 
 def _is_plain_number(digits: str) -> bool:
