@@ -249,8 +249,15 @@ def test_a_gradebook_keeps_its_grades_if_no_hand_in_counts_or_a_column_would_be_
     assert grade("ann", lesson=("--lesson", "exam")) == 2 and "no hand-in counts" in capsys.readouterr().err
     assert Path("book.csv").read_bytes() == book
     Path("book.csv").write_bytes(extended := book.replace(b",note", b",Homework,note"))
-    assert grade("ann") == 2 and "only the columns of this assignment" in capsys.readouterr().err
+    assert grade("ann") == 2 and "only the columns and students" in capsys.readouterr().err
     assert Path("book.csv").read_bytes() == extended
+
+
+def test_a_late_hand_in_does_not_replace_the_grades_of_the_others(replays, capsys):
+    assert grade(write("ann", WHOLE)) == 0
+    assert grade(write("late", HALF)) == 2 and "only the columns and students" in capsys.readouterr().err
+    assert [row[0] for row in rows("book.csv")[1:]] == ["ann"]
+    assert grade("ann", "late") == 0 and len(rows("book.csv")) == 3
 
 
 def test_a_folder_is_graded_with_its_subfolders(replays, capsys):

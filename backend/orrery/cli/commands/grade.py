@@ -15,6 +15,7 @@ from orrery.cli.output_files import FileKind, OutputFile
 from orrery.cli.progress import Progress
 
 if TYPE_CHECKING:
+    from orrery.cli.grade_tables import Row
     from orrery.cli.grades import GradedFile
     from orrery.teaching.lessons.format import Exercise, Lesson
 
@@ -87,10 +88,10 @@ def command(
         _check_is_known(graded, has_names=bool(names))
     is_exam = given.exam if given is not None else any(each.exam for each in graded)
     has_grades = any(each.hand_in and not each.is_other_work and each.trust != "rejected" for each in graded)
-    details.expect(_earlier_version(next(grade_tables.csv_rows(graded, exercises)), has_grades=has_grades))
+    details.expect(_earlier_version([*grade_tables.csv_rows(graded, exercises)], has_grades=has_grades))
     if book is not None:
-        heads = next(grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam))
-        book.expect(_earlier_version(heads, has_grades=has_grades))
+        ungraded = [*grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam)]
+        book.expect(_earlier_version(ungraded, has_grades=has_grades))
     with Progress() as progress:
         grade_all(graded, cluster, cluster.cpus if cluster else usable_cores(), 60 * cpu_minutes, progress)
     grades.note_shared_work(graded)
@@ -110,15 +111,22 @@ def command(
     return int(any(each.has_problem for each in graded))
 
 
-def _earlier_version(heads: Sequence[object], *, has_grades: bool) -> FileKind:
-    """Returns the kind of table that one with these headings may replace without losing a column or all grades."""
+def _earlier_version(rows: Sequence[Row], *, has_grades: bool) -> FileKind:
+    """Returns the kind of table that this one may replace without losing a column, a student or all grades."""
+    from orrery.teaching.lessons.spreadsheet import spreadsheet
+
     def recognises(start: bytes) -> bool:
-        earlier = next(csv.reader(start.decode("utf-8-sig", errors="replace").splitlines()))
-        return has_grades and {each.removeprefix("'") for each in earlier} <= set(map(str, heads))
+        return has_grades and _labels(start) <= _labels(spreadsheet(rows))
 
     if not has_grades:
         return FileKind("replaced when no hand-in counts", recognises)
-    return FileKind("a table with only the columns of this assignment", recognises)
+    return FileKind("a table with only the columns and students that are being graded", recognises)
+
+
+def _labels(table: bytes) -> set[str]:
+    """Returns the headings of a CSV, and the first cell of each complete row that is not empty."""
+    heads, *rows = csv.reader(table.decode("utf-8-sig", errors="replace").splitlines())
+    return {*heads, *(row[0] for row in rows if len(row) == len(heads) and row[0])}
 
 
 def _lesson_at(path: Path) -> Lesson:
