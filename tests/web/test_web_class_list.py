@@ -141,6 +141,11 @@ def test_a_name_in_another_code_page_is_refused_but_read_in_unicode(name, encodi
     assert read_class_list(text.encode())[0].name == name
 
 
+def test_a_dated_signature_is_not_a_student():
+    with pytest.raises(ValueError, match="line 4 does not look like a student"):
+        read_class_list("id,name\n1001,Ann Lee\n1002,Mª José\n2027-01-08,Registrar\n".encode("cp1252"))
+
+
 def test_a_list_in_two_encodings_is_refused():
     with pytest.raises(ValueError, match="CSV UTF-8"):
         read_class_list("id,name\n1001,José García\n".encode() + "1002,Zoë Müller\n".encode("cp1252"))

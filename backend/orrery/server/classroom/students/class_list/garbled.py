@@ -5,7 +5,7 @@ Any bytes are valid Windows-1252, and many are valid CP949, so only its names re
 
 import re
 
-_WESTERN = "[À-ÏÑ-ÖØ-Üß-ïñ-öø-üÿŒœŠšŽž]"  # without Ð, Ý and Þ, which are what Turkish letters turn into
+_WESTERN = "[ªºÀ-ÏÑ-ÖØ-Üß-ïñ-öø-üÿŒœŠšŽž]"  # without Ð, Ý and Þ, which are what Turkish letters turn into
 _HANGUL = "[가-힣]"
 _ANY_ENCODING = re.compile(r"[a-z][\u4e00-\u9fff\uf900-\ufaff]")  # "Größe" is valid CP949, with a Chinese character
 _GUESSED_ENCODING = re.compile(rf"(?![ -~’·]|{_WESTERN}|{_HANGUL}).|[a-z][À-ÞŒŠŽ]|{_WESTERN}{{4}}")

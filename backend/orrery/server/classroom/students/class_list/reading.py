@@ -28,7 +28,7 @@ _SUMMARY = re.compile(
     r"|(sub|grand)?totals?(students)?|sum|count|(numberof)?students|(overall|class)?average|mean"
     r"|pointspossible|manualposting|muted|studenttest|teststudent"
 )
-_STUDENT_NUMBER = re.compile(r"(?=.*\d)[\d!-~]+|.+@.+")
+_STUDENT_NUMBER = re.compile(r"(?!\d{4}[-./]\d\d?[-./]\d\d?$)(?=.*\d)[\d!-~]+|.+@.+")  # but not a date
 _ROUNDED = re.compile(r"\d([.,]\d+)?E\+\d+")
 
 
