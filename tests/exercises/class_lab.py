@@ -67,7 +67,7 @@ class Class:
         self.state = lessons.file.state
         self.exercises = ExerciseService(self.manager, lessons, in_browsers=True)
         self.browsers = BrowserAttempts(self.manager, self.exercises)
-        self.exams = ExamService(self.manager, self.exercises, lambda student: False)
+        self.exams = ExamService(self.manager, self.exercises, lambda: False)
         self.exercises.load()
 
     async def begin(self) -> None:

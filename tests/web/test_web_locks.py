@@ -15,6 +15,8 @@ from orrery.records.exercises import ExerciseRecord
 from orrery.records.frames import Batch, Record, RecordSnapshot, ServerFrame
 from orrery.records.locks import OPEN, PICTURES, WHY, closed_by
 from orrery.records.record_locks import FRAME_FIELDS, FRAMES, RECORD_FIELDS, RECORDS, withhold
+from orrery.server.web.access.locks import Locks
+from orrery.server.web.access.people import ClassRole, Person
 from orrery.server.web.routes import ROUTES
 from orrery.terminal.commands import COMMANDS
 
@@ -150,7 +152,19 @@ def test_the_presenter_is_told_which_exams_lock_the_class(tmp_path: Path) -> Non
     assert locks == {room.exam: True, "exam": False}
 
 
-def test_the_practice_exam_cannot_begin_during_a_lecturers_exam(tmp_path: Path) -> None:
+def test_the_practice_exam_neither_begins_nor_goes_on_during_a_lecturers_exam(tmp_path: Path) -> None:
     room = ClassInProcess(tmp_path)
-    room.begin_exam(student := room.device()).raise_for_status()
+    room.begin_exam(student := room.device(), "exam").raise_for_status()
+    room.begin_exam(student).raise_for_status()
+    assert "another exam is running" in student.do("exercise", action="open", exercise=TASK, exam="exam").text
     assert all("another exam is running" in room.begin_exam(each, "exam").text for each in (student, room.device()))
+
+
+@pytest.mark.parametrize("is_class_locked", [False, True])
+def test_an_open_task_of_the_practice_exam_is_hidden_during_a_lecturers_exam(is_class_locked: bool) -> None:
+    runs, ann = FakeRuns("practice", "midterm"), Person("ann", ClassRole.PARTICIPANT, "", 0.0)
+    for name in ("practice", "midterm"):
+        branch = runs.branches[name]
+        branch.owner, branch.exercise.ends_s, branch.exercise.is_sealed = "ann", time.time() + 600, name == "midterm"
+    locks = Locks(runs.branches.get, lambda student: True, lambda: is_class_locked, is_class=True)
+    assert (locks.hides(ann, "practice"), locks.hides(ann, "midterm")) == (is_class_locked, False)

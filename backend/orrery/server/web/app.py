@@ -78,7 +78,9 @@ def create_api(
     lessons = lessons or LessonService(manager, LessonLibrary(), ClassroomFile(None), has_class=people.is_class)
     exercise_service = app.state.exercises = exercise_service or ExerciseService(manager, lessons)
     exams = RunningExams(exercise_service.clocks)
-    locks = Locks(lambda branch_id: manager.branches.get(branch_id), exams.binds, is_class=people.is_class)
+    locks = Locks(
+        lambda branch_id: manager.branches.get(branch_id), exams.binds, exams.is_class_locked, is_class=people.is_class
+    )
     viewers = Viewers(manager, MAX_VIEWERS, locks)
     exams.on_change = viewers.check_locks
     manager.on_branches_ended = viewers.branch_ended
@@ -139,7 +141,7 @@ def create_api(
     api = app.state.api = APIRouter(prefix="/api", route_class=JsonRoute)
     access_routes.add(api, manager, guard, viewers)
     lesson_routes.add(api, manager, lessons, viewers, voters)
-    exam_service = ExamService(manager, exercise_service, exams.binds)
+    exam_service = ExamService(manager, exercise_service, exams.is_class_locked)
     class_list.add(api, lessons, exercise_service, exam_service, people)
     exercises.add(api, manager, exercise_service, exam_service, people)
     browsers.add(api, manager, in_browsers or BrowserAttempts(manager, exercise_service), people)

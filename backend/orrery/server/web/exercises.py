@@ -65,6 +65,8 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, exams: Ex
             is_set = asked.exam not in exam_names()  # anybody can begin the practice exam at any time
             check_place(manager, person, for_exam=is_set and service.clocks.is_running(student, asked.exam))
 
+        if asked.action != "end-exam":
+            exams.check_usable(student, asked.exam)
         if asked.action == "prepare":
             await service.expect(key)
             return ExerciseReply(branch="")

@@ -12,10 +12,18 @@ from orrery.server.classroom.students.running_exams import locks_class
 
 
 class ExamService:
-    """`binds` tells whether the rules of a running exam apply to a student."""
+    """`is_class_locked` tells whether anybody is taking a lecturer's exam."""
 
-    def __init__(self, manager: RunManager, service: ExerciseService, binds: Callable[[str], bool]) -> None:
-        self._manager, self._service, self._binds = manager, service, binds
+    def __init__(self, manager: RunManager, service: ExerciseService, is_class_locked: Callable[[], bool]) -> None:
+        self._manager, self._service, self._is_class_locked = manager, service, is_class_locked
+
+    def check_usable(self, student: str, exam: str) -> None:
+        """Refuses a student the practice exam while a lecturer's exam is running."""
+        if student and exam and not locks_class(exam) and self._is_class_locked():
+            raise ValueError(localized(
+                "the practice exam is closed while another exam is running: try again when that has ended",
+                "다른 시험이 진행 중일 때는 모의시험을 볼 수 없습니다. 그 시험이 끝난 뒤 다시 시도하세요.",
+            ))
 
     async def begin(self, student: str, exam: str) -> None:
         service = self._service
@@ -28,11 +36,6 @@ class ExamService:
                 raise ValueError(localized(
                     "this exam is not open: wait until your lecturer opens it",
                     "지금은 응시할 수 없는 시험입니다. 강사가 시험을 열 때까지 기다리세요.",
-                ))
-            if student and not locks_class(exam) and self._binds(student):
-                raise ValueError(localized(
-                    "the practice exam is closed while another exam is running: try again when that has ended",
-                    "다른 시험이 진행 중일 때는 모의시험을 볼 수 없습니다. 그 시험이 끝난 뒤 다시 시도하세요.",
                 ))
             if exam in catalogue.own_exams:
                 service.exam_files.keep(exam, lesson)

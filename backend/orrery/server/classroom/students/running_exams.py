@@ -25,6 +25,10 @@ class RunningExams:
         is taking it, because a student can always open another window as somebody else."""
         return max(self._ends_s.get(student, 0.0), self._class_end_s if student else 0.0) > time.time()
 
+    def is_class_locked(self) -> bool:
+        """Whether anybody is taking a lecturer's exam."""
+        return self._class_end_s > time.time()
+
     def _note(self, student: str) -> None:
         running = {exam: each.end_s for exam, each in self._clocks.sittings(student).items() if each.left_s}
         self._ends_s[student] = max(running.values(), default=0.0)

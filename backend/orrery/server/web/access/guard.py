@@ -47,7 +47,7 @@ class Guard:
         self.hosts = hosts
         self.people = people
         self.waits_for_vote: Callable[[str], bool] = lambda branch_id: False
-        self.locks = Locks(lambda branch_id: None, lambda student: False, is_class=people.is_class)
+        self.locks = Locks(lambda branch_id: None, lambda student: False, lambda: False, is_class=people.is_class)
         self._owner_of = owner_of
         self._tells_apart = hosts.is_shared or people.is_class  # people have limits and cookies
 

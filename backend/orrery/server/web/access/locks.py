@@ -17,10 +17,14 @@ OF_ANOTHER = localized(
 
 
 class Locks:
-    """`binds` tells whether an exam's rules apply to a student. `presented`: the branch that the presenter shows."""
+    """`binds` tells whether an exam's rules apply to a student, and `is_class_locked` whether a lecturer's exam is
+    running. `presented`: the branch that the presenter shows."""
 
-    def __init__(self, find: Callable[[str], Branch | None], binds: Callable[[str], bool], *, is_class: bool) -> None:
-        self._find, self._binds, self._is_class = find, binds, is_class
+    def __init__(
+        self, find: Callable[[str], Branch | None], binds: Callable[[str], bool], is_class_locked: Callable[[], bool],
+        *, is_class: bool,
+    ) -> None:
+        self._find, self._binds, self._is_class_locked, self._is_class = find, binds, is_class_locked, is_class
         self.presented = ""
 
     def is_in_exam(self, person: Person) -> bool:
@@ -47,14 +51,14 @@ class Locks:
         if branch is None or branch_id == MAIN:
             return False
         if self._is_in_exam(student):
-            return not _is_task_of(student, branch)
+            return not self._is_task_of(student, branch)
         return bool(student) and branch.exercise.is_private and student != branch.owner and branch_id != self.presented
 
     def check(self, person: Person, branch_id: str, route: RouteRule) -> None:
         """Raises Refusal unless a person may use a route with this branch."""
         lock = route.lock
         if self.is_in_exam(person):
-            if route.scope in (READ, CLOCK, CHANGE) and not _is_task_of(owner_for(person), self._find(branch_id)):
+            if route.scope in (READ, CLOCK, CHANGE) and not self._is_task_of(owner_for(person), self._find(branch_id)):
                 lock |= EXAM
         elif self.hides(person, branch_id):
             raise Refusal(403, OF_ANOTHER, "role")
@@ -62,16 +66,18 @@ class Locks:
 
     def check_client(self, branch: Branch) -> None:
         """Raises Refusal unless a real client may use a branch. Its kubeconfig may be older than the exam."""
-        if self._is_in_exam(branch.owner) and not _is_task_of(branch.owner, branch):
+        if self._is_in_exam(branch.owner) and not self._is_task_of(branch.owner, branch):
             _check(EXAM, EXAM)
 
     def _is_in_exam(self, student: str) -> bool:
         """The presenter of a class, who may be trying an exam, must still be able to run the class."""
         return (bool(student) or not self._is_class) and self._binds(student)
 
-
-def _is_task_of(student: str, branch: Branch | None) -> bool:
-    return branch is not None and branch.owner == student and branch.exercise.ends_s > 0
+    def _is_task_of(self, student: str, branch: Branch | None) -> bool:
+        """Whether a branch has a task that a student may work on now. A lecturer's exam closes the practice exam."""
+        if branch is None or branch.owner != student or not branch.exercise.ends_s:
+            return False
+        return branch.exercise.is_sealed or not self._is_class_locked()
 
 
 def _check(lock: Lock, closed: Lock) -> None:
