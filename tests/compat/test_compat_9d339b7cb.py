@@ -54,6 +54,8 @@ def old_data(tmp_path):
 
 def graded(tmp_path, file, *options, code=0):
     outputs = ["--csv", str(tmp_path / "out.csv"), "--gradebook", str(tmp_path / "book.csv")]
+    for table in tmp_path.glob("*.csv"):
+        table.unlink()
     assert orrery(["grade", str(file), "--lesson", "exam.yaml", *outputs, *options]) == code
     (details,), (booked,) = (
         csv.DictReader((tmp_path / name).read_text(encoding="utf-8-sig").splitlines())
@@ -148,6 +150,7 @@ def test_the_killed_class_has_everything_after_200_days(old_data, tmp_path, caps
         student.post("/api/access/code", json={"code": "WCQC-VKVP-SCDM"}).raise_for_status()
         handed = student.post("/api/exercises/hand-in", json={"name": "A", "exam": listed["exams"][0]["id"]})
         (tmp_path / "again.json").write_text(handed.raise_for_status().json()["text"], encoding="utf-8")
+        assert "default/web-*" in handed.json()["text"], "the placements, from the recording"
 
     state = last_state(old_data / "runs" / MAIN_RUN / "recording")
     assert state["now_ns"] > 32 * SECOND

@@ -3,6 +3,7 @@
 import csv
 import json
 import os
+import re
 from concurrent.futures import Future
 from concurrent.futures.process import BrokenProcessPool
 from pathlib import Path
@@ -246,7 +247,8 @@ def test_nothing_is_written_without_a_readable_hand_in(replays, capsys, source):
 def test_a_gradebook_keeps_its_grades_if_no_hand_in_counts_or_a_column_would_be_lost(replays, capsys):
     assert grade(write("ann", WHOLE)) == 0
     book = Path("book.csv").read_bytes()
-    assert grade("ann", lesson=("--lesson", "exam")) == 2 and "no hand-in counts" in capsys.readouterr().err
+    assert grade("ann", lesson=("--lesson", "exam")) == 2
+    assert re.search("(?s)ann: .*exam.*no hand-in counts", capsys.readouterr().err)
     assert Path("book.csv").read_bytes() == book
     Path("book.csv").write_bytes(extended := book.replace(b",note", b",Homework,note"))
     assert grade("ann") == 2 and "only the columns and students" in capsys.readouterr().err

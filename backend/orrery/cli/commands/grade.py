@@ -88,6 +88,9 @@ def command(
         _check_is_known(graded, has_names=bool(names))
     is_exam = given.exam if given is not None else any(each.exam for each in graded)
     has_grades = any(each.hand_in and not each.is_other_work and each.trust != "rejected" for each in graded)
+    if not has_grades and any(each is not None and each.path.is_file() for each in (details, book)):
+        for each in graded:  # the causes of the refusal that follows
+            click.echo(printable(f"{each.source}: {'; '.join(each.notes)}."), err=True)
     details.expect(_earlier_version([*grade_tables.csv_rows(graded, exercises)], has_grades=has_grades))
     if book is not None:
         ungraded = [*grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam)]

@@ -82,11 +82,11 @@ class _KeyIndex:
 
 
 class MvccStore:
-    """The keys of one member. `revision` is the newest, `compacted` the oldest that is kept."""
+    """The keys of one member. `revision` is the newest, `compacted` the oldest that can still be read."""
 
     def __init__(self) -> None:
         self.revision = 1  # an empty store of etcd is at revision 1
-        self.compacted = self._hidden = NEVER_COMPACTED
+        self.compacted = NEVER_COMPACTED
         self._keys = SortedKeys()  # every key that has versions
         self._index: dict[bytes, _KeyIndex] = {}
         self._history: list[tuple[WatchEvent, ...]] = []  # events by revision, starting at _history_from
@@ -100,15 +100,6 @@ class MvccStore:
     def head(self) -> int:
         """The newest revision that a reader sees: inside a Txn that has written, the one that it is making."""
         return self.revision + 1 if self._pending else self.revision
-
-    @property
-    def oldest(self) -> int:
-        """The oldest revision that clients can read."""
-        return max(self.compacted, self._hidden)
-
-    def hide_history(self) -> None:
-        """Answers reads of earlier revisions as if they were compacted, until the member restarts."""
-        self._hidden = self.revision
 
     def get(self, key: bytes) -> KeyValue | None:
         index = self._index.get(key)
@@ -146,7 +137,7 @@ class MvccStore:
             return self.head
         if revision > self.head:
             raise errors.future_revision()
-        if revision < self.oldest:
+        if revision < self.compacted:
             raise errors.compacted()
         return revision
 
@@ -260,7 +251,7 @@ class MvccStore:
 
     def revisions_from(self, revision: int) -> Iterator[tuple[WatchEvent, ...]]:
         """The events of each revision from `revision` on. Raises EtcdError if some of them are gone."""
-        if revision < self.oldest:
+        if revision < self.compacted:
             raise errors.compacted()
         return islice(self._history, max(revision - self._history_from, 0), None)
 

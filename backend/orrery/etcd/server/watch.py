@@ -215,7 +215,7 @@ class WatchHub:
             if call.backlog >= MAX_WAITING:
                 self._resync_later()
                 return
-            if watch.behind < store.oldest:
+            if watch.behind < store.compacted:
                 self._compacted(watch, store)
                 return
             last = min(watch.behind + REVISIONS_AT_ONCE - 1, store.revision)
@@ -232,7 +232,7 @@ class WatchHub:
         stream = watch.stream
         stream.watches.pop(watch.id, None)
         self._watches.pop(watch, None)
-        answer = WatchResponse((), 0, compact_revision=store.oldest, watch_id=watch.id, canceled=True)
+        answer = WatchResponse((), 0, compact_revision=store.compacted, watch_id=watch.id, canceled=True)
         self._push(stream.call, answer, quiet=False)
         if not watch.request.tells and watch.start < watch.behind:
             self._end(stream, errors.compacted())
