@@ -18,6 +18,7 @@ start:
   cluster: small
   do: [run: kubectl create configmap setting --from-literal=value=HEALTHY]
 problem: [run: "kubectl patch configmap setting -p '{\\"data\\": {\\"value\\": \\"BROKEN\\"}}'"]
+allow: [repair]
 goals: [{id: fixed, text: It is right, check: "objects['configmaps/setting'].data.value != 'BROKEN'"}]
 """
 KEY = "/registry/configmaps/default/setting"
@@ -30,6 +31,8 @@ def test_neither_etcd_nor_a_watch_nor_the_audit_log_has_the_setup():
     assert "HEALTHY" not in terminal.run("cat /var/log/audit.log")
     assert "compacted" in terminal.run(f"etcdctl get {KEY} --rev={broken - 1}")
     assert "compacted" in terminal.run(f"timeout 2 etcdctl watch {KEY} --rev=1")
+    files = terminal.run("grep -rlae HEALTHY /var/lib/etcd; echo --; grep -rlae BROKEN /var/lib/etcd")
+    assert files.split() == ["--", "/var/lib/etcd/member/snap/db"]
     watched = []
     query, handler = {"watch": "1", "resourceVersion": "2"}, ResponseHandler(watched.append, watched.append, list)
     run.simulation.actions.request("GET", "/api/v1/configmaps", query, {}, b"", handler)
@@ -38,4 +41,7 @@ def test_neither_etcd_nor_a_watch_nor_the_audit_log_has_the_setup():
 
     terminal.run("""kubectl patch configmap setting -p '{"data": {"value": "MINE"}}'""")
     assert '"verb":"patch"' in terminal.run("grep configmaps/setting /var/log/audit.log")
-    assert "MINE" in terminal.run(f"etcdctl get {KEY}")
+    run.simulation.actions.fault("restart-process", component="cp-1/etcd")
+    terminal.wait(30)
+    assert "MINE" in terminal.run(f"etcdctl get {KEY}"), "etcd starts from its rewritten files"
+    assert "compacted" in terminal.run(f"etcdctl get {KEY} --rev={broken - 1}")

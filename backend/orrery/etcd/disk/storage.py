@@ -306,7 +306,14 @@ class MemberStorage:
         await self._cut()
         if from_leader:
             await self._install(received)
-        self._purge(snapshot.index)
+        self._purge(snapshot.index, KEPT)
+
+    async def keep_only(self, snapshot: RaftSnapshot) -> None:
+        """Deletes the files from before the snapshot that was just saved. Its mark is in one of them, so the new
+        segment gets it again."""
+        self._append(wal.SNAPSHOT, encoding.pack([snapshot.index, snapshot.term, False]))
+        await self._disk.sync(self._path)
+        self._purge(snapshot.index, 1)
 
     def compress_before(self, index: int) -> None:
         """Compress the segments that end before an entry. Later ones share their bytes with the log in memory."""
@@ -321,15 +328,15 @@ class MemberStorage:
         self._disk.write(path, data)
         await self._disk.sync(path)
 
-    def _purge(self, index: int) -> None:
+    def _purge(self, index: int, kept: int) -> None:
         """Delete the oldest files. A segment is deleted only if the next one begins at or before the snapshot at
         `index`."""
         paths = self.segments()
-        while len(paths) > KEPT and wal.parse_name(paths[1])[1] <= index + 1:
+        while len(paths) > kept and wal.parse_name(paths[1])[1] <= index + 1:
             self._disk.delete(paths[0])
             self._say("info", f"purged {paths.pop(0)}")
         snaps = [path for path in self._disk.list(self._snap) if path.endswith(".snap")]
-        for path in snaps[:-KEPT]:
+        for path in snaps[:-kept]:
             self._disk.delete(path)
             self._say("info", f"purged {path}")
 

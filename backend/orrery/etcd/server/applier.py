@@ -192,7 +192,13 @@ class Applier:
                 member.raft.shorten(index - catch_up + 1)
                 self._storage.compress_before(log.first_index)
             return
-        begun_ns = self._kernel.now_ns
+        await self.save_snapshot(catch_up)
+
+    async def save_snapshot(self, catch_up: int) -> RaftSnapshot:
+        """Saves a snapshot and returns it. Only the last `catch_up` entries stay in memory."""
+        member, index, begun_ns = self._member, self._state.applied_index, self._kernel.now_ns
+        log = member.raft.log
+        last = log.snapshot.index if log.snapshot else 0
         member.say("info", f"triggering snapshot: applied index {index}, snapshot index {last}")
         snapshot = self.snapshot()
         await self._storage.save_snapshot(snapshot)
@@ -202,6 +208,7 @@ class Applier:
         self._storage.compress_before(log.first_index)
         member.say("info", f"compacted Raft logs: compact index {log.base_index}")
         self.trace_log((), 0, True)
+        return snapshot
 
     def snapshot(self) -> RaftSnapshot:
         """The state as it is now."""

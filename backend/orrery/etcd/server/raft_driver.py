@@ -14,7 +14,7 @@ from orrery.etcd.requests.log import InternalRaftRequest
 from orrery.etcd.server.applier import Applier
 from orrery.etcd.server.local_member import LocalMember
 from orrery.etcd.server.service import EtcdServer
-from orrery.kernel import Cause, DatagramSender, Unreachable
+from orrery.kernel import MILLISECOND, Cause, DatagramSender, Unreachable, sleep
 from orrery.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
@@ -31,6 +31,8 @@ from orrery.raft.messages import (
     VoteResponse,
 )
 from orrery.raft.outputs import Apply, Output, Persist, ReadReady, Restore, RoleChanged, VoteCount, VoteDecision
+
+IDLE_LOOK_NS = 5 * MILLISECOND
 
 # The names of messages in the trace.
 KINDS: dict[type, str] = {
@@ -75,6 +77,16 @@ class RaftDriver:
         if queue and not self._syncing:
             self._work_off()
             self._kernel.cause = cause
+
+    async def replace_log(self) -> None:
+        """Waits for a moment without pending entries, and leaves only a snapshot of that moment on the disk."""
+        member = self._member
+        while self._syncing or self._queue or member.state.applied_index < member.raft.log.last_index:
+            await sleep(IDLE_LOOK_NS)
+        self._syncing = True
+        await self._storage.keep_only(await self._applier.save_snapshot(catch_up=0))
+        self._syncing = False
+        self._work_off()
 
     def _work_off(self) -> None:
         queue, raft = self._queue, self._member.raft

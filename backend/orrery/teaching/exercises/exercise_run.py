@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
-from orrery.cluster.forgetting import forget_history
+from orrery.cluster.forgetting import FORGETTING_NS, forget_history
 from orrery.kernel import MILLISECOND, localized
 from orrery.records.chapters import StepRequest
 from orrery.records.exercises import Aid, Setback
@@ -23,6 +23,7 @@ from orrery.teaching.lessons.format import Exercise
 BEGIN, HELP, BLAMED = "exercise", "exercise-help", "exercise-blamed"
 TRY, TRIED, COPY = "exercise-try", "exercise-tried", "exercise-copy"
 STEP, OWN_ACTIONS, DAMAGE = "exercise-step", "exercise-own-actions", "exercise-damage"
+FORGET = "exercise-forget"
 _NOT_FOR_STUDENTS = {"start", "problem", "solutions", "cheats", "vary", "variants"}
 
 
@@ -46,6 +47,7 @@ class ExerciseRun:
         }
         for kind, handler in handlers.items():
             self.kernel.inbox.handle(kind, handler, is_traced=False)
+        self.kernel.inbox.handle(FORGET, lambda payload: forget_history(simulation.cluster))
         self.kernel.inbox.refuse = self.refuse
         simulation.terminal.lock_by(lambda: self.closed)
 
@@ -62,6 +64,9 @@ class ExerciseRun:
         problem_ns = self.kernel.now_ns
         yield from performer.perform(exercise.problem, "problem")
         performer.close()
+        if exercise.problem and not exercise.steps:  # the versions before the problem would be its solution
+            self.kernel.inbox.take(FORGET, {})
+            self.kernel.run_for(FORGETTING_NS)
         told = exercise.model_dump(mode="json", by_alias=True, exclude_defaults=True, exclude=_NOT_FOR_STUDENTS)
         self.kernel.inbox.take(BEGIN, {
             "exercise": told, "saved": performer.observer.saved, "problem_ns": problem_ns,
@@ -116,8 +121,6 @@ class ExerciseRun:
             untold: tuple[StoryLine, ...] = ()
             story = run.store.guard.call_always("a debrief", fault_story, run, payload["problem_ns"], otherwise=untold)
             self.attempt = ExerciseAttempt(run, exercise, payload["saved"], story)
-            if payload["problem_ns"] < self.kernel.now_ns:  # the versions before the problem would be its solution
-                forget_history(run.cluster)
         self.attempt.has_variants = bool(payload.get("has_variants"))
         self._on_begin()
 
@@ -130,6 +133,6 @@ class ExerciseRun:
         """Refuses an input that the exercise does not allow. Raises ValueError."""
         if self.attempt is None:
             return
-        if kind == BEGIN:
+        if kind in (BEGIN, FORGET):
             raise ValueError(localized("this run already has an exercise", "이 실행에는 이미 실습이 있습니다."))
         refuse_shortcut(kind, payload, self.attempt.allowed)
