@@ -108,7 +108,9 @@ def invocation(text: str) -> Invocation:
 
 def applied(text: str) -> Any:
     """What `kubectl apply -f` reads in the page's terminal."""
-    kubectl: Any = SimpleNamespace(flags={}, invocation=invocation(text), kinds=SimpleNamespace(served=BUILT_IN))
+    kubectl: Any = SimpleNamespace(
+        flags={}, invocation=invocation(text), kinds=SimpleNamespace(served=BUILT_IN), report_secrets=lambda *_: None
+    )
     reading = read_manifests(kubectl, ["file"], "default")
     try:
         reading.send(None)

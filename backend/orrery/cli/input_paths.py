@@ -29,6 +29,9 @@ def read_paths(paths: Sequence[str]) -> list[SourceText]:
     for path, entry in listed.items():
         is_skipped = entry.verdict or (entry.is_found and is_dump_history(entry.name, names))
         source = entry if is_skipped else _with_text(path, entry, bytes_left)
+        if len(listed) > 1 and not (source.is_found or source.verdict or source.text.strip()):
+            # A failed `helm template` leaves such an input. Alone, it is refused for having nothing to check.
+            source = source._replace(verdict=FileVerdict("not-checked", "it is empty", source.name))
         sources.append(source)
         bytes_left -= len(source.text)
         files_left -= bool(source.text)
@@ -108,8 +111,6 @@ def _with_text(path: str, entry: SourceText, most_bytes: int) -> SourceText:
         return _unreadable(entry, error)
     if len(data) > most_bytes:
         raise UnusableInput(f"the input is larger than {MOST_BYTES >> 20} MiB; check one part at a time")
-    if not entry.is_found and not data.strip():  # as after a failed `helm template`
-        return entry._replace(verdict=FileVerdict("not-checked", "it is empty", entry.name))
     try:
         return entry._replace(text=text.decoded(data))
     except text.NotText as error:
