@@ -3,12 +3,13 @@
 import pytest
 from exercise_lab import SOLUTION, exercise, mistakes_in, states, types
 
+from orrery.cluster.forgetting import forget_history
 from orrery.kernel import SECOND, Input
 from orrery.run.simulation import Simulation
 from orrery.teaching.exercises.checking import prepared
 from orrery.teaching.exercises.command_kinds import only_reads
 from orrery.teaching.exercises.copies import copy_at
-from orrery.teaching.exercises.exercise_run import BEGIN, ExerciseRun
+from orrery.teaching.exercises.exercise_run import BEGIN, FORGET, ExerciseRun
 from orrery.teaching.exercises.shortcuts import ShortcutRefused
 from orrery.teaching.exercises.side_work import due_work, take_result
 from orrery.teaching.exercises.trials import outcome_of
@@ -58,8 +59,9 @@ def test_a_student_gets_hints_sees_the_copy_that_failed_and_passes():
 
     # The same actions without an exercise give the same trace.
     plain = Simulation(run.simulation.seed, run.simulation.config)
+    plain.kernel.inbox.handle(FORGET, lambda payload: forget_history(plain.cluster))
     inputs = list(run.kernel.inbox.inputs)
-    for item in (each for each in inputs if not each.kind.startswith(BEGIN)):
+    for item in (each for each in inputs if each.kind == FORGET or not each.kind.startswith(BEGIN)):
         plain.kernel.run_until(item.time_ns)
         plain.kernel.inbox.take(item.kind, item.payload)
     assert plain.kernel.trace.digest() == run.kernel.trace.digest()
