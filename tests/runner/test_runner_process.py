@@ -90,21 +90,22 @@ def test_a_run_names_its_etcd_members_before_it_says_that_it_is_open(tmp_path: P
     assert [message[-1][2] for message in before if "state" in message] == [[["cp-1", True]]]
 
 
-def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+@pytest.mark.parametrize("step", ["inputs", "end_first_recording"])
+def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback_and_leaves_nothing(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture, step: str
 ) -> None:
     folder = RunFolder(tmp_path / "run")
     folder.create(new_run(7, parse(SMALL), 0).model_copy(update={"until_ns": 60 * SECOND}))
-    inputs = RunFolder.inputs
+    original = getattr(RunFolder, step)
 
-    def after_deletion(self: RunFolder, first: int) -> Any:
+    def after_deletion(self: RunFolder, *arguments: Any) -> Any:
         shutil.rmtree(self.path)
-        return inputs(self, first)
+        return original(self, *arguments)
 
-    monkeypatch.setattr(RunFolder, "inputs", after_deletion)
+    monkeypatch.setattr(RunFolder, step, after_deletion)
     pipe: Any = SlowPipe(folder)
     process = RunProcess(is_alone=False)
     process.connect(pipe)
     with pytest.raises(SystemExit):
         process.serve(pipe)
-    assert caplog.text == ""
+    assert caplog.text == "" and not folder.path.exists()

@@ -5,7 +5,6 @@ import sys
 from collections.abc import Callable, Generator
 from contextlib import closing
 from itertools import islice
-from pathlib import Path
 from time import monotonic
 from typing import Any
 
@@ -30,11 +29,13 @@ log = logging.getLogger("orrery.run")
 class RunOpening:
     """Opens a folder with a run that has reached some of its instants already, or else with one from `boot`."""
 
-    def __init__(self, call: OpenCall, run: LiveRun | None, boot: Callable[[RunDocument], LiveRun]) -> None:
+    def __init__(
+        self, call: OpenCall, folder: RunFolder, run: LiveRun | None, boot: Callable[[RunDocument], LiveRun]
+    ) -> None:
         for name, source in call.arguments["plugins"]:
             keep(name, source)
         self.call, self._settings = call, RunSettings(*call.arguments["settings"])
-        self.folder = folder = RunFolder(Path(call.arguments["folder"]))
+        self.folder = folder
         if unsaved := call.arguments.get("unsaved"):
             folder.keep_unsaved(UnsavedActions(*unsaved))
         self.document = folder.outline_with_placements()
@@ -68,7 +69,7 @@ class RunOpening:
                         yield
                         report_s = monotonic() + REPLAY_S
         except Exception as error:
-            if (self.folder.path / "run.json").exists():  # otherwise it was closed and deleted meanwhile
+            if not self.folder.is_deleted:
                 log.error("The run could not be replayed.", exc_info=error)
                 tell("error", None)
             self.call.fail(str(error_message(error)))

@@ -14,10 +14,12 @@ import gc
 import logging
 import os
 import signal
+import sys
 import warnings
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from functools import cache
+from pathlib import Path
 from time import monotonic
 
 from orrery.cluster import BootFailure, default_config
@@ -37,6 +39,7 @@ from orrery.runner.pipe import ProcessPipe, RunPipe
 from orrery.runner.placement_file import PlacementWriter
 from orrery.runner.playing import PlayingRun
 from orrery.runner.protocol import Kind, Messages, pack
+from orrery.runner.run_folder import RunFolder
 from orrery.runner.section_recorder import boot_to_record, record_section
 from orrery.runner.side_fork import SideFork
 from orrery.runner.side_replay import SideReplay
@@ -71,18 +74,18 @@ class RunProcess:
         self._left: list[CallServer] = []
         self._run: LiveRun | None = None
         self._to_record: LiveRun | None = None
-        self._is_opened = False
+        self._folder: RunFolder | None = None  # of the run that was opened
         self._job: Iterator[object] | None = None  # long work for a call; the run does not play meanwhile
         self._playing: PlayingRun | None = None
 
     @property
     def is_prepared(self) -> bool:
         """Whether it waits with an exercise."""
-        return self._run is not None and not self._is_opened
+        return self._run is not None and self._folder is None
 
     def connect(self, pipe: RunPipe) -> None:
         """Answers at this connection. A copy of a checkpoint leaves the clients of the earlier run."""
-        if self._run is not None and self._is_opened:
+        if self._run is not None and self._folder is not None:
             self._run.leave_clients()
             self._left.append(self._server)
         self._pipe, self._messages, self._job, self._playing = pipe, Messages(), None, None
@@ -114,6 +117,8 @@ class RunProcess:
             self._take_turn(received)
         except Exception:
             self.end()  # writes the journal, which comes before anything is sent
+            if self._folder is not None and self._folder.is_deleted:  # the server does not wait for a closed run to end
+                sys.exit(1)
             self._server.tell("error", None)
             self._pipe.flush()
             raise
@@ -171,8 +176,9 @@ class RunProcess:
     # -- opening
 
     def _open(self, call: OpenCall) -> None:
-        opening = RunOpening(call, self._run, self._new_run)
-        self._run, self._is_opened = opening.run, True
+        self._folder = RunFolder(Path(call.arguments["folder"]))
+        opening = RunOpening(call, self._folder, self._run, self._new_run)
+        self._run = opening.run
         if opening.document.until_ns:
             self._begin_job(self._replay(opening))
         else:

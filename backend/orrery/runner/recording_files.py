@@ -224,7 +224,7 @@ class Recorder:
 
     def _read(self) -> None:
         """Finds the chapters that are there, and compresses those that do not grow any more."""
-        make_folder(self.folder)
+        self.folder.mkdir(mode=0o700, exist_ok=True)  # but not the folder of a run that has just been deleted
         self._sizes.clear()
         for chapter in chapters_in(self.folder):
             self._number = chapter.number

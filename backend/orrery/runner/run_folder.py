@@ -83,6 +83,10 @@ class RunFolder:
         return self.path / "left-out"
 
     @property
+    def is_deleted(self) -> bool:
+        return not (self.path / "run.json").exists()
+
+    @property
     def unsaved(self) -> UnsavedActions | None:
         return self._unsaved.get(self.id)
 

@@ -27,10 +27,9 @@ class FolderLock:
         """Deletes the folder and releases the lock. Files that an exiting process still has open are deleted later."""
         shutil.rmtree(self.path, ignore_errors=True)
         self.release()
-        if files.OPEN_FILES_ARE_PINNED:
-            shutil.rmtree(self.path, ignore_errors=True)
-            if self.path.exists():
-                threading.Thread(target=files.remove_folder, args=(self.path,), daemon=True).start()
+        shutil.rmtree(self.path, ignore_errors=True)  # the lock's file on Windows, and what was written meanwhile
+        if self.path.exists():
+            threading.Thread(target=files.remove_folder, args=(self.path,), daemon=True).start()
 
     def move_folder(self, target: Path) -> FolderLock | None:
         """Renames the folder. Returns its lock, or None if another server has taken that meanwhile. Raises OSError."""

@@ -88,6 +88,7 @@ export async function show(branch: Pick<BranchView, 'id'>, asked: Place): Promis
   }
   store.goTo(branch.id);
   while (store.run?.branch !== branch.id && currentBranch.id === branch.id) await pause();
+  store.frame(0); // a story that begins before the branch's first frame would be shown only from its middle
   return true;
 }
 
