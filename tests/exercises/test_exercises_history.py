@@ -1,6 +1,7 @@
 """The history of an exercise's setup, which would be its solution, cannot be read."""
 
 import pytest
+import yaml
 from terminal_client import TerminalClient
 
 from orrery.run.actions.user_actions import ResponseHandler
@@ -45,3 +46,48 @@ def test_neither_etcd_nor_a_watch_nor_the_audit_log_has_the_setup():
     terminal.wait(30)
     assert "MINE" in terminal.run(f"etcdctl get {KEY}"), "etcd starts from its rewritten files"
     assert "compacted" in terminal.run(f"etcdctl get {KEY} --rev={broken - 1}")
+
+
+BREAK = {"run": """kubectl patch configmap setting -p '{"data": {"value": "BROKEN"}}'"""}
+STOP = [{"run": "ssh cp-3 mv /etc/kubernetes/manifests/etcd.yaml /tmp/"}, {"wait": "25s"}]
+START = "ssh cp-3 mv /tmp/etcd.yaml /etc/kubernetes/manifests/"
+FILL = [
+    {"run": r"sed -i 's#^\( *\)- --name=.*#&\n\1- --quota-backend-bytes=4194304#' /etc/kubernetes/manifests/etcd.yaml"},
+    {"wait": "5s"}, {"wait": "leaders.etcd != ''"},
+    {"run": "for i in $(seq 20); do head -c 250000 /dev/zero | tr '\\0' x | etcdctl put /a || break; done; true"},
+]
+LOSE_QUORUM = [*({"fault": "crash-host", "host": host} for host in ("cp-2", "cp-3")), {"wait": "10s"}]
+
+
+def with_problem(problem, control_planes=3):
+    cluster = {"apiVersion": "orrery.dev/v1", "kind": "Cluster", "controlPlanes": control_planes, "workers": 1}
+    exercise = yaml.safe_load(EXERCISE) | {"problem": problem}
+    exercise["start"]["cluster"] = cluster
+    run = prepared(read(yaml.safe_dump(exercise)).lesson.exercises.popitem()[1], 3)
+    for host in run.simulation.kernel.hosts.values():
+        assert [path for path in host.disk.list("/var/lib/etcd") if b"HEALTHY" in host.disk.read(path)] == []
+    return run.simulation, TerminalClient(run.simulation)
+
+
+@pytest.mark.parametrize("problem", [[BREAK, *STOP], [*STOP, BREAK]], ids=["stopped after", "stopped before"])
+def test_a_stopped_member_forgets_the_setup_too_and_starts_again(problem):
+    _, terminal = with_problem(problem)
+    terminal.run(START)
+    terminal.wait(40)
+    assert terminal.run("etcdctl endpoint health --cluster").count("is healthy") == 3
+    assert "BROKEN" in terminal.run(f"ssh cp-3 etcdctl get {KEY} --consistency=s")
+
+
+def test_members_without_a_quorum_forget_the_setup_and_recover():
+    simulation, terminal = with_problem([BREAK, *LOSE_QUORUM])
+    simulation.actions.fault("heal-all")
+    terminal.wait(60)
+    assert terminal.run("etcdctl endpoint health --cluster").count("is healthy") == 3
+    assert "BROKEN" in terminal.run("kubectl get configmap setting -o yaml")
+
+
+def test_a_full_etcd_forgets_the_setup_and_stays_full():
+    _, terminal = with_problem([BREAK, *FILL], control_planes=1)
+    assert "HEALTHY" not in terminal.run(f"timeout 2 etcdctl watch {KEY} --rev=1")
+    terminal.run("etcdctl defrag; etcdctl alarm disarm")
+    assert "database space exceeded" in terminal.run("head -c 250000 /dev/zero | tr '\\0' x | etcdctl put /a")

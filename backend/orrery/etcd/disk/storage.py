@@ -297,8 +297,7 @@ class MemberStorage:
         self._follow_files()
         received = self._received_path(snapshot.index)
         await self._save(received if from_leader else self.db_path, snapshot.data)
-        file = encode(RaftSnapshotFile(snapshot.index, snapshot.term, _flat(snapshot.conf)))
-        await self._save(self._snap + file_name(snapshot.index, snapshot.term), file)
+        await self._save(self._snap + file_name(snapshot.index, snapshot.term), _snapshot_file(snapshot))
         self._append(wal.SNAPSHOT, encoding.pack([snapshot.index, snapshot.term, from_leader]))
         if from_leader:
             self._commit = self._last_index = snapshot.index
@@ -306,14 +305,24 @@ class MemberStorage:
         await self._cut()
         if from_leader:
             await self._install(received)
-        self._purge(snapshot.index, KEPT)
+        self._purge(snapshot.index)
 
-    async def keep_only(self, snapshot: RaftSnapshot) -> None:
-        """Deletes the files from before the snapshot that was just saved. Its mark is in one of them, so the new
-        segment gets it again."""
-        self._append(wal.SNAPSHOT, encoding.pack([snapshot.index, snapshot.term, False]))
-        await self._disk.sync(self._path)
-        self._purge(snapshot.index, 1)
+    def begin_at(self, snapshot: RaftSnapshot) -> None:
+        """Replaces all files at once with a committed snapshot and the entries that follow it. Raises Fatal."""
+        assert isinstance(snapshot.data, bytes)
+        index, term, log = snapshot.index, snapshot.term, self.recover().log
+        later = log.slice(index + 1, log.last_index) if log.term_at(index) == term else ()
+        for path in (*self._disk.list(self._wal), *self._disk.list(self._snap)):
+            self._disk.delete(path)
+        self._disk.write(self.db_path, snapshot.data)
+        self._disk.write(self._snap + file_name(index, term), _snapshot_file(snapshot))
+        self._hard = self._hard if self._hard.term >= term else HardState(term, "")
+        self._commit, self._last_index = max(index, self._commit if later else 0), index
+        self._complete.clear()
+        self._begin_segment(self._sequence + 1, index + 1)
+        self._append(wal.SNAPSHOT, encoding.pack([index, term, True]))
+        self.write(Persist(self._hard, tuple(later)))
+        self._disk.flush()
 
     def compress_before(self, index: int) -> None:
         """Compress the segments that end before an entry. Later ones share their bytes with the log in memory."""
@@ -328,15 +337,15 @@ class MemberStorage:
         self._disk.write(path, data)
         await self._disk.sync(path)
 
-    def _purge(self, index: int, kept: int) -> None:
+    def _purge(self, index: int) -> None:
         """Delete the oldest files. A segment is deleted only if the next one begins at or before the snapshot at
         `index`."""
         paths = self.segments()
-        while len(paths) > kept and wal.parse_name(paths[1])[1] <= index + 1:
+        while len(paths) > KEPT and wal.parse_name(paths[1])[1] <= index + 1:
             self._disk.delete(paths[0])
             self._say("info", f"purged {paths.pop(0)}")
         snaps = [path for path in self._disk.list(self._snap) if path.endswith(".snap")]
-        for path in snaps[:-kept]:
+        for path in snaps[:-KEPT]:
             self._disk.delete(path)
             self._say("info", f"purged {path}")
 
@@ -358,6 +367,10 @@ def _entries_after(records: list[wal.WalRecord], base: tuple[int, int]) -> list[
         elif record.kind == wal.SNAPSHOT and encoding.unpack(record.data)[2]:
             entries.clear()
     return entries
+
+
+def _snapshot_file(snapshot: RaftSnapshot) -> bytes:
+    return encode(RaftSnapshotFile(snapshot.index, snapshot.term, _flat(snapshot.conf)))
 
 
 def _flat(conf: ConfState) -> list[object]:

@@ -283,6 +283,16 @@ class MvccStore:
             if version is not None
         )
 
+    def erase_earlier_values(self) -> None:
+        """Overwrites the values of all versions but the latest with zeros, which take the same room."""
+        erased = (
+            each if (latest := self.get(each.kv.key)) and latest.mod_revision == each.main
+            else each._replace(kv=replace(each.kv, value=bytes(len(each.kv.value))))
+            for each in self.versions()
+        )
+        store = self.of(self.revision, self.compacted, erased)
+        self._index, self._history, self._history_from = store._index, store._history, store._history_from
+
     # -------------------------------------------------------------------------------------------- dump and load
 
     def versions(self) -> Iterator[KeyVersion]:

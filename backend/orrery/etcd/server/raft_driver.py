@@ -79,12 +79,11 @@ class RaftDriver:
             self._kernel.cause = cause
 
     async def replace_log(self) -> None:
-        """Waits for a moment without pending entries, and leaves only a snapshot of that moment on the disk."""
-        member = self._member
-        while self._syncing or self._queue or member.state.applied_index < member.raft.log.last_index:
+        """Waits until the disk is idle, and leaves only a snapshot and the entries after it there."""
+        while self._syncing or self._queue:
             await sleep(IDLE_LOOK_NS)
         self._syncing = True
-        await self._storage.keep_only(await self._applier.save_snapshot(catch_up=0))
+        self._storage.begin_at(await self._applier.save_snapshot(catch_up=0))
         self._syncing = False
         self._work_off()
 
