@@ -249,9 +249,11 @@ def test_the_sources_of_computed_values_are_left_out() -> None:
 @pytest.mark.parametrize("lines", [
     ("stringdata:", "  a: swordfish"), ("spec:", "  data:", f"    a: {b64('swordfish')}"), ("password: swordfish",),
     ("stringData:", "  a:swordfish"), ("stringData: {a:swordfish}",), ("data:", "- name: a", "  value: swordfish"),
+    ("  stringData:", "    a: swordfish"), ("  stringData:", "  a: swordfish"),
+    ("  data:", f"    a: {b64('swordfish')}"),
 ])
 def test_a_secret_of_the_wrong_shape_loses_its_values(lines: tuple[str, ...]) -> None:
-    written = manifest("misshapen", "type: example.com/kept", *lines)
+    written = ["type: example.com/kept", *manifest("misshapen", *lines)]
     applying, typing = booted(Person), booted(Person)
     applying.apply(*parse_yaml("\n".join(written)))
     typing.type("cat > s.yaml <<END", *written, "END")
@@ -281,12 +283,31 @@ def test_the_values_of_mistyped_commands_are_left_out() -> None:
         "kubectl create secret generic b --from-literal=a=ab&haddock",
         "kubectl create secret generic c --from-literal=a=flounder;grouper",
         "kubectl create secret generic d --from-literal=a=snapper;hostname",
+        "kubectl create secret generic e --from-literal=a barracuda --from-literal=b=blue marlin-7 -n default",
+        "kubectl create secret generic f --from-literal=a=ab|piranha",
+        "kubectl create secret generic --from-literal=a=1 g-name",
+        "kubectl create secret generic h --from-literal=a=ab<stingray",
     )
     text = to_text(assert_left_out(
         person, "swordfish", "halibut", "pilchard", "mackerel", "=e3l", "sardine", "anchovy", "sturgeon", "haddock",
-        "flounder", "grouper", "snapper",
+        "flounder", "grouper", "snapper", "barracuda", "marlin-7", "piranha", "stingray",
     ).document)
-    assert "example.com/kept" in text and ";hostname" in text
+    assert "example.com/kept" in text and ";hostname" in text and "g-name" in text
+
+
+def test_what_was_typed_for_a_secrets_file_is_left_out_even_if_kubectl_never_read_it() -> None:
+    person = booted(Person)
+    person.type(
+        "echo -n swordfish | kubectl create secret generic a --from-file=p=/dev/stdin --dry-run=client -o yaml",
+        "kubectl create secret generic b --from-file=p=/dev/stdin <<< halibut",
+        "echo pilchard | rev > /tmp/turned; echo unrelated > other",
+        "kubectl create secret generic c --from-file=p=/tmp/turned",
+        "cat > app.env <<'END'", "USER=mackerel", "TOKEN=sardine-9", "END", "printf 'anchovy' | tee pw",
+        "kubectl create secret generik d --from-env-file app.env --from-file=./pw",
+    )
+    shared = assert_left_out(person, "swordfish", "halibut", "pilchard", "mackerel", "sardine-9", "anchovy")
+    assert "unrelated" in to_text(shared.document) and "TOKEN=" in to_text(shared.document)
+    assert person.verdict() == "same"
 
 
 @pytest.mark.integration
@@ -306,7 +327,7 @@ def test_common_values_are_replaced_only_where_they_are_secret() -> None:
         printed = person.terminal.run(re.sub(r"[{}]", "", line), limit_s=120)
     assert "(1 row)" in printed
     shared = person.share()
-    numbers = {"postgres": 1, "1": 2, "default": 3, "admin": 4}
+    numbers = {"postgres": 1, "1": 2, "admin": 3, "default": 4}
     assert [each.payload["text"] for each in shared.document.inputs if each.kind == "terminal-line"] == [
         re.sub(r"\{(\w+)\}", lambda found: f"redacted-{numbers[found[1]]}", line) for line in lines
     ]

@@ -2,7 +2,7 @@
 
     redaction   which values a person supplied, and the run's document without them: begin here
     written     finds the values that inputs spell out, even if the cluster never got them
-    shell_words reads typed words: their quotes, variables and command substitutions
+    shell_words reads typed words: their quotes, substitutions and pipelines
     public      what is not secret: the values of built-in content, and the names that a run uses
     spellings   replaces values in a text, however they are quoted or encoded
     payloads    takes a run's document apart into texts, and puts it together again

@@ -11,7 +11,7 @@ from textwrap import dedent
 
 from orrery.machinery.yaml import ParseError, parse_yaml
 from orrery.run.facts.objects.secret_values import SecretEntry, entries_of
-from orrery.runner.sharing.shell_words import WORD, substituted_arguments, unquoted
+from orrery.runner.sharing.shell_words import WORD, pipelines_in, printed_words, substituted_arguments, unquoted
 from orrery.runner.sharing.spellings import text_in_base64
 from orrery.terminal.commands import COMMANDS
 from orrery.terminal.kubectl.absent import flags_of
@@ -25,7 +25,7 @@ MOST_STEPS = 4  # through variables and command substitutions, from a Secret's v
 _ASSIGNMENT = re.compile(rf"(?<![^\s;&(])([A-Za-z_]\w*)=({WORD})")
 _OPTION = re.compile(
     rf"""(?P<other>\bcreate\s+(?:configmap|cm)\b)|\bkubectl\b|\bcreate\b|"""
-    rf"""(?:--from-literal|--docker-(?P<key>password))[= ]\s*(?P<word>{WORD})(?P<tail>(?:[&;]+{WORD})*)"""
+    rf"""(?:--from-literal|--docker-(?P<key>password))[= ]\s*(?P<word>{WORD})(?P<tail>(?:[&;|<>]+{WORD})*)"""
 )
 _GAP = r"(?:[ \t]|\\\n)+"
 _COMMAND = re.compile(
@@ -37,6 +37,10 @@ _KNOWN_OPTIONS = frozenset((
     *(flag.name for verb in VERB.verbs for flag in (*GLOBAL, *verb.flags)),
     *(name for verb in VERB.verbs for name in re.findall(r"\w[-\w]*", flags_of(verb.name))),
 ))
+_FILE_OPTION = re.compile(rf"(?<!\S)--(from-file|from-env-file|key)(?:=|{_GAP})({WORD})")
+_INPUT = re.compile(r"(?:/dev/stdin|/fd/0|(?<![^=])-)\W?$")
+_AFTER_LITERAL = re.compile(rf"(?<!\S)--(?:from-literal|docker-password)(?:=|{_GAP}){WORD}((?:{_GAP}(?!-){WORD})+)")
+_NAMED = re.compile(rf"{_GAP}(?:generic|docker-registry){_GAP}(?!-)")
 _PATCH = re.compile(rf"(?<!\S)(?:-p|--patch)(?:=|{_GAP})?({WORD})")
 _QUOTED_PAIR = re.compile(r"""([-\w.]+)"?\s*:\s*"((?:\\.|[^"\\])*)""")
 _PROGRAMS = frozenset((*COMMANDS, *BUILTINS, *TOOLBOX.table, "k", "do", "done", "then", "else", "fi", "esac", "}", ")"))
@@ -57,7 +61,7 @@ def written_in(text: str) -> Iterator[SecretEntry]:
     if not any(word in text for word in ("--from-literal", "--docker-", "secret", "Secret", "stringData")):
         return
     assigned = [*assignments_in(text)]
-    entries = dict.fromkeys((*_in_options(text), *_in_commands(text), *_in_manifests(text)))
+    entries = dict.fromkeys((*_in_options(text), *_in_commands(text), *_in_sources(text), *_in_manifests(text)))
     for _ in range(MOST_STEPS):
         sources: list[SecretEntry] = []
         for key, value in entries:
@@ -90,8 +94,8 @@ def _in_options(text: str) -> Iterator[SecretEntry]:
             word = unquoted(found["word"])
             entry = SecretEntry(found["key"], word) if found["key"] else _literal(word)
             yield entry
-            tail = found["tail"].lstrip("&;")  # the shell ends an unquoted value here, but its author may not have
-            if tail and re.split("[&;]", tail)[0] not in _PROGRAMS:
+            tail = found["tail"].lstrip("&;|<>")  # the shell ends an unquoted value here, but its author may not have
+            if tail and re.split("[&;|<>]", tail)[0] not in _PROGRAMS:
                 yield SecretEntry(entry.key, entry.value + unquoted(found["tail"]))
 
 
@@ -104,19 +108,35 @@ def _literal(word: str) -> SecretEntry:
 
 
 def _in_commands(text: str) -> Iterator[SecretEntry]:
-    """Yields what the unknown options of `create secret` were given, and the values of `patch secret`."""
+    """Yields the stray words of `create secret` and those of its unknown options, and the values of `patch secret`."""
     for found in _COMMAND.finditer(text):
         if found["verb"] == "create":
             for name, word in _ANY_OPTION.findall(found["rest"]):
                 if name not in _KNOWN_OPTIONS or f"--{name}" not in found["rest"]:
                     key, value = _literal(unquoted(word))
                     yield SecretEntry(key or name.removeprefix("docker-"), value)
+            for stray in _AFTER_LITERAL.findall(found["rest"]) if _NAMED.match(found["rest"]) else ():
+                yield from (_literal(unquoted(word)) for word in re.findall(WORD, stray) if not word.isdigit())
             continue
         for written in map(unquoted, _PATCH.findall(found[0])):
             if (patch := _parsed(written)) is None:
                 pairs = _QUOTED_PAIR.findall(written)
                 patch = {"data": [{key: each} for key, each in pairs if key not in ("op", "path")]}
             yield from entries_of(patch)
+
+
+def _in_sources(text: str) -> Iterator[SecretEntry]:
+    """Yields what was typed into the input of `create secret`, or into a file that it names."""
+    options = {
+        re.split("[=/]", path)[-1]: option for found in _COMMAND.finditer(text)
+        for option, word in _FILE_OPTION.findall(found["rest"]) for path in unquoted(word).split(",")
+    }
+    for pipeline in pipelines_in(text) if options else ():
+        read = [option for name, option in options.items() if name in pipeline.files]
+        if command := _COMMAND.search(pipeline.text):
+            read += (option for option, word in _FILE_OPTION.findall(command["rest"]) if _INPUT.search(word))
+        for content in (*printed_words(pipeline.text), pipeline.document) if read else ():
+            yield from pairs_in(content) if "from-env-file" in read else [SecretEntry("", content)]
 
 
 def _in_manifests(text: str) -> Iterator[SecretEntry]:

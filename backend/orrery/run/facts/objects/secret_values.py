@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import Kernel, MessageSent
+from orrery.machinery.definitions import META, definitions
 from orrery.machinery.encoding.bodies import decode_body
 from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.portable import strict_base64
@@ -83,6 +84,10 @@ def entries_of(document: Any) -> Iterator[SecretEntry]:
             if holds_values(document, str(field)):
                 for key, value in _scalars(str(field), content):
                     yield SecretEntry(key, decoded(value) if field == "data" else value)
+            elif field == "metadata" and isinstance(content, Mapping):  # lines that were indented too far
+                known = definitions()[f"{META}ObjectMeta"]["properties"]
+                misplaced = {name: each for name, each in content.items() if name not in known}
+                yield from entries_of({"kind": document.get("kind"), "metadata": None, **misplaced})
 
 
 def holds_values(document: Mapping[str, Any], field: str) -> bool:
