@@ -246,7 +246,7 @@ def test_a_script_that_fails_on_a_placeholder_keeps_its_findings():
         "readinessProbe": {"exec": {"command": ["sh", "-c", "grep -q SERV /tmp/s"]}},
     })
     broken = [  # whatever their values are
-        starting_with("exits", script("exit 1")),
+        starting_with("exits", script("echo Migrating Zqdatabase; echo Zqfailed >&2\nexit 1")),
         workload("port", container={"env": grep["env"], "readinessProbe": {"httpGet": {"port": "web"}}}),
     ]
     names = [each["metadata"]["name"] for each in (*unprobed, probed)]
@@ -258,8 +258,30 @@ def test_a_script_that_fails_on_a_placeholder_keeps_its_findings():
         "spec.template.spec.containers[0].readinessProbe.httpGet.port"
     ]
     doubted = [each for each in report.unchecked if "only because values were replaced" in each.reason]
-    assert {each.subject.rpartition("/")[2] for each in doubted} == {*names}
-    assert not any(each in str(report) for each in ("production-eu", "Zq0123", "WnE5", "STATUS_SERVING"))
+    assert {each.subject.rpartition("/")[2] for each in doubted} == {"length", "twice"}
+    assert not any(each in str(report) for each in ("Zq0123", "WnE5", "Zqdatabase"))
+
+
+def test_only_plain_words_stay_because_a_script_searches_for_them():
+    text = 'echo $MODE $OTHER | grep -q prod && sleep 10; grep -q Zq81token /a; case $A in blue|mauve*) exit;; esac'
+    container = script(text, MODE="production", OTHER="Zq7prod9x", A="mauveish", UNUSED="reproduce")
+    kept = str(Redactor([obj := workload("a", container=container)]).redacted(obj))
+    assert all(each in kept for each in ("grep -q prod ", "production", "blue|mauve*", "mauveish"))
+    assert not any(each in kept for each in ("Zq7prod9x", "Zq81token", "reproduce"))
+
+
+@pytest.mark.integration
+def test_a_client_logs_in_to_a_server_whose_secret_is_missing():
+    password = {"name": "POSTGRES_PASSWORD", "valueFrom": {"secretKeyRef": {"name": "absent", "key": "db"}}}
+    server = workload("db", container={
+        "image": "postgres:17", "env": [password], "ports": [{"containerPort": 5432}], "readinessProbe": None,
+    })
+    login = script("until psql -h db -U postgres -c 'SELECT 1'; do sleep 1; done", PGPASSWORD="Zq81token")
+    selector = server["spec"]["selector"]["matchLabels"]
+    address = other("v1", "Service", "db", spec={"selector": selector, "ports": [{"port": 5432}]})
+    settled = settle_first_placement(prepared(server, address, starting_with("web", login | {"image": "postgres:17"})))
+    assert not settled.recipe.application.failed_starts
+    assert [each.problem for each in settled.layout.workloads.values()] == ["", ""]
 
 
 @pytest.mark.integration

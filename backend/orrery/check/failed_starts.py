@@ -1,5 +1,6 @@
 """Gives stand-ins to the programs that may have failed to start only because of what the check did to their input."""
 
+import re
 from collections.abc import Collection
 from dataclasses import replace
 from math import ceil
@@ -18,6 +19,7 @@ from orrery.run.trials.layout import ClusterLayout
 
 _MARK = {"name": STAND_IN_VARIABLE, "value": "true"}
 _PASSES = {"command": ["true"]}
+_ONLY_LOGGED = re.compile(r"""\becho (?:[^|>;&`()\\]|>&2)*+(?=[;&]|\\n)""")  # in the text of a Python list
 
 
 def with_more_stand_ins(application: OwnApplication, layout: ClusterLayout) -> OwnApplication | None:
@@ -85,7 +87,7 @@ def _passing_probes(container: Object) -> Document:
 
 def _seen_by(application: OwnApplication, obj: Object, container: Object) -> str:
     """Returns a container's commands, variables and files as one text. Its files may come from the other containers
-    that mount one of its volumes, so theirs are included."""
+    that mount one of its volumes, so theirs are included. What it only prints to its log is left out."""
     def mounted(each: Object) -> set[str]:
         return {mount["name"] for mount in each.get("volumeMounts") or ()}
 
@@ -99,4 +101,4 @@ def _seen_by(application: OwnApplication, obj: Object, container: Object) -> str
         for each in references_in(part) if each.kind == CONFIG_MAP
     ]
     annotations = dig(template, "metadata", "annotations") if "metadata.annotations" in str(part) else None
-    return str((part["containers"], maps, annotations))
+    return _ONLY_LOGGED.sub("", str((part["containers"], maps, annotations)))

@@ -1,10 +1,10 @@
 """Objects that the Pods of an input need, and that it lacks."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from orrery.check.input.pod_specs import containers_in, template_of
-from orrery.check.input.secrets import PLACEHOLDER, secret_data
+from orrery.check.input.secrets import NUMBERED, PLACEHOLDER, secret_data, values_of
 from orrery.machinery.objects import Document, Object, namespace_of
 from orrery.machinery.priorities import SYSTEM_CLASSES
 from orrery.machinery.storage.volumes import mounted_names
@@ -43,7 +43,7 @@ def account_of(spec: Object) -> NeededObject:
     return NeededObject("ServiceAccount", spec.get("serviceAccountName") or spec.get("serviceAccount") or "default")
 
 
-def placeholders_for(objects: Iterable[Object], known: Mapping[str, object]) -> list[Document]:
+def placeholders_for(objects: Sequence[Object], known: Mapping[str, object]) -> list[Document]:
     """Makes up the objects that are needed but not `known`, which has the input by "namespace/Kind/name"."""
     missing: dict[tuple[str, str, str], dict[str, None]] = {}
     for obj in objects:
@@ -58,10 +58,22 @@ def placeholders_for(objects: Iterable[Object], known: Mapping[str, object]) -> 
             is_there = f"{where}/{path}" in known or path in _MADE_BY_THE_CLUSTER
             if each.name and not each.is_optional and not is_there:
                 missing.setdefault((each.kind, where, each.name), {}).update(dict.fromkeys(each.keys))
-    return [_placeholder(*key, [*keys]) for key, keys in missing.items()]
+    password = next(_passwords_in(objects), PLACEHOLDER)
+    return [_placeholder(*key, [*keys], password) for key, keys in missing.items()]
 
 
-def _placeholder(kind: str, namespace: str, name: str, keys: list[str]) -> Document:
+def _passwords_in(objects: Sequence[Object]) -> Iterator[str]:
+    """Yields the placeholders of the input's passwords. A missing Secret may be the other side of such a login."""
+    for obj in objects:
+        spec = (template_of(obj) or {}).get("spec") or {}
+        variables = (variable for each in containers_in(spec) for variable in each.get("env") or ())
+        settings = [*((each.get("name"), each.get("value")) for each in variables)]
+        for name, value in (*settings, *(values_of(obj) if obj["kind"] == "Secret" else ())):
+            if "pass" in str(name).lower() and NUMBERED.fullmatch(str(value)):
+                yield value
+
+
+def _placeholder(kind: str, namespace: str, name: str, keys: list[str], password: str) -> Document:
     """Makes up one object. For a PriorityClass, `keys` are the priorities of its Pods."""
     obj: Document = {"apiVersion": "v1", "kind": kind, "metadata": {"name": name}}
     if namespace:
@@ -69,6 +81,6 @@ def _placeholder(kind: str, namespace: str, name: str, keys: list[str]) -> Docum
     if kind == "PriorityClass":
         return {**obj, "apiVersion": "scheduling.k8s.io/v1", "value": max(map(int, keys))}
     if kind in ("ConfigMap", "Secret"):
-        data = dict.fromkeys(keys, PLACEHOLDER)
+        data = dict.fromkeys(keys, password if kind == "Secret" else PLACEHOLDER)
         obj["data"] = secret_data(data) if kind == "Secret" else data
     return obj

@@ -25,6 +25,12 @@ _DIRECTIVE = re.compile(r"(?m)(?:^|[;{}])[ \t]*([a-z]{2,20}(?:_[a-z\d]{1,20}){1,
 _ADDRESS_SETTING = re.compile(rf"(?<![-\w])[-A-Za-z_]{{0,60}}{SETTING}(?=[\"']?[=: ])")
 _MEMBER = re.compile(r"(?<![-\w])([a-z][-a-z0-9]{0,62})-\d{1,3}\.[a-z]|[)}]\.([a-z][-a-z0-9]{0,62})")
 _PORT = re.compile(r"(?<![\w.])\d{2,5}(?!\w)")
+# What a script looks for with grep, case or [[: only a plain word, since anything else may be a token.
+_SEARCHED = re.compile(
+    r"""(?:\bgrep(?: +-\w+)* +["']?[\^(]*|(?:\bin|;;)\s+\(?["'*]*|[=~] +["']?[*^]*|(?<=[^| ])\|\*?)"""
+    r"([a-z]{3,12}|[A-Z]{3,12})(?![\w-])"
+)
+_SEARCHES = re.compile(r"\b(?:grep|case)\b|\[\[")
 _LETTERS = re.compile(r"[-A-Za-z_]+")
 
 
@@ -69,6 +75,14 @@ class TextReader:
         yield from _words_in(each.host for each in addresses_in(text) if each.is_http or _may_be_in_cluster(each))
         yield from _matched_words(_IN_COMMANDS, text, 0)
         yield from _DIRECTIVE.findall(text)  # nginx refuses to start unless it knows them all
+
+
+def searched_words(script: str, texts: Iterable[str]) -> Iterator[str]:
+    """Yields the words that a script searches for, and those that contain one of them in the script or other texts."""
+    wanted = _SEARCHED.findall(script[:MOST_TEXT]) if _SEARCHES.search(script) else ()
+    patterns = [re.compile(word, re.IGNORECASE) for word in dict.fromkeys(wanted)]
+    for text in (script, *texts) if patterns else ():
+        yield from _matched_words(patterns, text[:MOST_TEXT], 0)
 
 
 def _may_be_in_cluster(address: NamedAddress) -> bool:

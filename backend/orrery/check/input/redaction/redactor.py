@@ -13,8 +13,8 @@ from orrery.check.input.redaction.passwords import (
     may_hold_a_password,
     without_passwords,
 )
-from orrery.check.input.redaction.read_words import TextReader
-from orrery.check.input.redaction.words import WORD, WordFilter, known_words
+from orrery.check.input.redaction.read_words import TextReader, searched_words
+from orrery.check.input.redaction.words import WORD, WordFilter, is_base64, known_words
 from orrery.check.input.routes import mappings_at, values_at
 from orrery.check.input.secrets import secret_data, values_of
 from orrery.images.catalogue import BUILT_IN
@@ -127,8 +127,11 @@ class Redactor:
         own = [{"name": name, "value": value} for name, value in variables.items()]
         commands = {path: [each for each, _ in values_at(container, f"{path}.*")] for path in _COMMANDS}
         commands["command"] += commands.pop("args")
-        for words in filter(None, commands.values()):
-            words = self._clean_command([*map(str, words)])
+        cleaned = [self._clean_command([*map(str, words)]) for words in commands.values() if words]
+        scripts = "\n".join(map(" ".join, cleaned))
+        used = {name: None for name in _VARIABLE.findall(scripts) if name in variables}
+        self._words.read.update(searched_words(scripts, map(variables.__getitem__, used)))
+        for words in cleaned:
             line, _ = expanded_settings({"command": words, "env": own}, "", variables)
             self._words.read.update(self._reader.in_program(" ".join(words)), self._reader.in_program(line))
         texts = variable_texts(expanded_settings({"env": own}, "", variables)[1])
@@ -167,7 +170,7 @@ class Redactor:
 
     def _setting(self, name: str, value: str) -> str:
         """Returns what replaces a variable or a file. Of a file that only the rules read, their lines stay."""
-        if value in self._read:
+        if value in self._read and not (is_base64(value) and value.endswith("=")):
             return self._words.filtered(self._clean_setting(name, value))
         lines, kept = f"{name}={self._clean_setting(name, value[:MOST_TEXT])}".split("\n"), []
         for number, line in enumerate(lines):

@@ -16,6 +16,7 @@ _PIECE = re.compile(
 )
 _SHORT_OPTIONS = re.compile(r"[A-Za-z]{1,5}|[A-Za-z]{1,3}\d{1,5}")
 _SMALL = re.compile(r"[A-Za-z](?:-[A-Za-z\d])?|\d{1,5}(?:-\d{1,2}|(?i:[kmgt]i?b?|[mun]?s|[bdhw]|e\d))?")
+_BASE64 = re.compile(r"[A-Za-z0-9+/]{6,}={0,2}")
 _ORDINAL = re.compile(r"-\d{1,3}$")
 _SUBSTITUTE = re.compile(rf"{NUMBERED.pattern}|(?<!\d)10\d{{4,}}")
 
@@ -29,6 +30,12 @@ def known_words() -> frozenset[str]:
 def has_placeholder(text: str) -> bool:
     """Tells whether a text contains a placeholder, or what may be the substitute for a long number."""
     return _SUBSTITUTE.search(text) is not None
+
+
+def is_base64(value: str) -> bool:
+    """Tells whether a value has the form of base64. A word in one case is more likely just a word."""
+    value = value.strip()
+    return len(value) % 4 == 0 and _BASE64.fullmatch(value) is not None and value not in (value.lower(), value.upper())
 
 
 def _is_plain_number(digits: str) -> bool:
@@ -50,8 +57,10 @@ class WordFilter:
         self.names |= words | {part for word in words for part in word.split("-")}
 
     def placeholder(self, value: str) -> str:
-        """Returns the placeholder for a value, which is the same for all equal values."""
-        return value if NUMBERED.fullmatch(value) else f"{PLACEHOLDER}{self._number_of(value)}"
+        """Returns the placeholder for a value, which is the same for all equal values. That of base64 has a length
+        which can be decoded too."""
+        digits = 5 if is_base64(value) else 1
+        return value if NUMBERED.fullmatch(value) else f"{PLACEHOLDER}{self._number_of(value):0{digits}d}"
 
     def number(self, digits: str) -> str:
         """Returns a plain number as it is, and for any other one a numbered substitute of the same length."""
