@@ -185,3 +185,23 @@ def test_files_of_the_state_folder_are_moved_once_and_replace_nothing(tmp_path):
     folder.close()
     (tmp_path / "class-8000.json").write_text("older release again")
     assert open_folder(tmp_path / "data", 8000, state=tmp_path).people.read_text() == "old"
+
+
+@pytest.mark.parametrize(("encoding", "names"), [
+    ("cp1250", "Jan Dvořák, Eva Němcová, Ivo Kovač, Ana Jovanović, Jan Kamiński, Ion Dănilă, Pál Erdős, Ewa Zięba"),
+    ("cp1254", "Ayşe Yılmaz, Ali Doğan"), ("gbk", "李娜, 王芳, 张伟"), ("big5", "陳美玲"), ("cp932", "山田太郎"),
+])
+def test_a_single_name_in_a_third_code_page_is_refused(encoding, names):
+    for name in names.split(", "):
+        with pytest.raises(ValueError, match="UTF-8"):
+            read_class_list(f"id,name\n1001,{name}\n1002,Tom Smith\n".encode(encoding))
+
+
+@pytest.mark.parametrize(("encoding", "names"), [
+    ("cp1252", "Hélène Lefèvre, João Simões, Inês Corrêa, Iñigo Muñoz, Søren Kjær, Øystein Bjørn, Niccolò Cantù, "
+     "Benoît Lemaître, Geneviève Molière, Jürgen Müller, Åsa Lindström, Zoë O'Brien"),
+    ("cp949", "김하나, 남궁민, 응우옌 반, 이서연"),
+])
+def test_western_and_korean_names_are_read_in_their_code_pages(encoding, names):
+    rows = [f"{1000 + number},{name}" for number, name in enumerate(names.split(", "))]
+    assert [each.name for each in read_class_list("\n".join(["id,name", *rows]).encode(encoding))] == names.split(", ")

@@ -20,7 +20,7 @@ NOT_RELEASED = localized(
 
 
 class LessonReleases:
-    """Without a class nobody is a student, so nothing is withheld or released."""
+    """Knows which lessons students may read. Without a class, nothing is withheld or released."""
 
     def __init__(self, library: LessonLibrary, state: ClassroomState, *, has_class: bool) -> None:
         self._library, self._state, self._has_class = library, state, has_class

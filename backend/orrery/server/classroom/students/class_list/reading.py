@@ -16,7 +16,7 @@ from orrery.server.classroom.students.class_list.columns import (
     known_headings,
     shape,
 )
-from orrery.server.classroom.students.class_list.garbled import looks_garbled
+from orrery.server.classroom.students.class_list.garbled import garbled_names
 from orrery.server.classroom.students.class_list.table import MOST_LISTED, WRONG_SIZE, ListRow, label, rows_of
 
 MOST_CHARACTERS = 100  # of an id or a name
@@ -54,10 +54,10 @@ def read_class_list(data: bytes) -> list[ListedStudent]:
     has_numbers = 2 * sum(is_number_like(each.id) for each in students) >= len(students)
     has_names = 2 * sum(each.name[:1].isalpha() for each in students) >= len(students)
     lines: dict[str, int] = {}
-    is_unicode = _is_unicode(data)
+    garbled = garbled_names([each.name for each in students], is_unicode=_is_unicode(data))
     for entry in entries:
         student = entry.student
-        if problem := _problem(entry, lines.get(student.id), is_unicode=is_unicode):
+        if problem := _problem(entry, lines.get(student.id), is_garbled=student.name in garbled):
             raise ValueError(problem)
         if (has_numbers and not _STUDENT_NUMBER.fullmatch(student.id)) or (has_names and student.name[:1].isdigit()):
             raise ValueError(localized(
@@ -152,7 +152,7 @@ def _is_unicode(data: bytes) -> bool:
     return True
 
 
-def _problem(entry: _Entry, earlier: int | None, *, is_unicode: bool) -> str:
+def _problem(entry: _Entry, earlier: int | None, *, is_garbled: bool) -> str:
     student, line = entry.student, entry.row.line
     if not student.id or (entry.needs_name and not student.name):
         return localized(
@@ -170,7 +170,7 @@ def _problem(entry: _Entry, earlier: int | None, *, is_unicode: bool) -> str:
             "{line}행: Excel이 학번을 {id} 형태로 반올림했습니다. 열 서식을 텍스트로 바꾸고 학번을 다시 입력하세요.",
             line=line, id=student.id,
         )
-    if looks_garbled(student.name, is_unicode=is_unicode):
+    if is_garbled:
         return localized(
             "line {line}: the name '{name}' looks garbled; check it, and in Excel, save the file as 'CSV UTF-8'",
             "{line}행: 이름 '{name}'의 글자가 깨진 것 같습니다. 확인하고 Excel에서 'CSV UTF-8' 형식으로 저장하세요.",

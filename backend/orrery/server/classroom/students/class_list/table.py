@@ -37,7 +37,7 @@ class ListRow(NamedTuple):
 
 
 def rows_of(data: bytes) -> list[ListRow]:
-    """Returns the rows that are not empty, of which there is at least one."""
+    """Returns the rows that are not empty. Raises ValueError if there are none."""
     if data.startswith(WORKBOOKS):
         raise ValueError(_NOT_TEXT)
     try:
