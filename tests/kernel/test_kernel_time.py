@@ -283,3 +283,13 @@ def test_a_task_without_a_result_ends_fails_and_is_cancelled_like_any_other() ->
     assert kernel.run(ending.join()) is None and kernel.now_ns == 5
     assert failing.done and errors == [failing.error] and isinstance(failing.error, KeyError)
     assert cancelled.done and cancelled.error is None
+
+
+def test_ctrl_c_inside_a_process_stops_the_simulation():
+    async def interrupted(process):
+        raise KeyboardInterrupt
+
+    kernel = Kernel(1)
+    kernel.add_host("a", ip="10.0.0.1").add_process("program", interrupted)
+    with pytest.raises(KeyboardInterrupt):
+        kernel.run_for(SECOND)

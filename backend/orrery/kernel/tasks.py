@@ -87,8 +87,10 @@ class Task:
         return self
 
     def end(self, end: BaseException) -> None:
-        """The coroutine has returned or raised an error."""
+        """The coroutine has returned or raised an error. Ctrl-C is not its error, so it stops the simulation."""
         if end.__class__ is not StopIteration:
+            if end.__class__ is KeyboardInterrupt:
+                raise end
             self._finish(None, end)
         elif not self.done:  # as in `_finish`
             self.done = True
