@@ -72,8 +72,11 @@ def with_problem(problem, control_planes=3):
 @pytest.mark.parametrize("problem", [[BREAK, *STOP], [*STOP, BREAK]], ids=["stopped after", "stopped before"])
 def test_a_stopped_member_forgets_the_setup_too_and_starts_again(problem):
     _, terminal = with_problem(problem)
+    cached = "kubectl -s https://cp-3:6443 get --raw '/api/v1/namespaces/default/configmaps/setting?resourceVersion=0'"
+    assert "HEALTHY" not in terminal.run(cached)
     terminal.run(START)
     terminal.wait(40)
+    assert "BROKEN" in terminal.run(cached)
     assert terminal.run("etcdctl endpoint health --cluster").count("is healthy") == 3
     assert "BROKEN" in terminal.run(f"ssh cp-3 etcdctl get {KEY} --consistency=s")
 

@@ -148,7 +148,7 @@ class Cacher:
                     self.ready.set()
                 elif await self._was_restored():
                     self._process.log(f"etcd no longer has revision {self.revision}: it was restored", "warning")
-                    self._reset()
+                    self.reset()
                     continue
                 await self._follow()
             except EtcdError as error:
@@ -173,9 +173,11 @@ class Cacher:
         try:
             while True:
                 response = await stream.next()
+                if not self.revision:  # it was reset meanwhile
+                    return
                 if response.compact_revision:
                     self._process.log(f"watch of etcd: revision {self.revision} has been compacted", "warning")
-                    self._reset()
+                    self.reset()
                     return
                 for event in response.events:
                     if event.kv.mod_revision > self.revision:
@@ -275,7 +277,7 @@ class Cacher:
         kind.unreadable.pop(key, None)
         return obj
 
-    def _reset(self) -> None:
+    def reset(self) -> None:
         """The cache is out of date: reads everything again and ends all watches."""
         self.revision = 0
         self.ready.clear()
