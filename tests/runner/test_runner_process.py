@@ -109,3 +109,16 @@ def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback_and_leave
     with pytest.raises(SystemExit):
         process.serve(pipe)
     assert caplog.text == "" and not folder.path.exists()
+
+
+def test_a_run_that_is_stopped_before_its_first_frame_is_not_damaged(tmp_path: Path) -> None:
+    folder = RunFolder(tmp_path / "run")
+    folder.create(new_run(7, parse(SMALL), 0))
+    arguments = {"folder": str(folder.path), "pace": "real-time", "plugins": [], "settings": RunSettings(), "help": ""}
+    pipe: Any = SlowPipe(folder)
+    pipe.send = lambda data: setattr(pipe, "is_closed", True)
+    process = RunProcess(is_alone=False)
+    process.connect(pipe)
+    process.take_turn(pack(Kind.CALL, 1, "open", arguments | {"demo": True}, ""))
+    process.end()
+    assert folder.find_damage() == "" and folder.document().inputs

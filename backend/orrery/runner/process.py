@@ -39,7 +39,7 @@ from orrery.runner.pipe import ProcessPipe, RunPipe
 from orrery.runner.placement_file import PlacementWriter
 from orrery.runner.playing import PlayingRun
 from orrery.runner.protocol import Kind, Messages, pack
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.run_folder import Position, RunFolder
 from orrery.runner.section_recorder import boot_to_record, record_section
 from orrery.runner.side_fork import SideFork
 from orrery.runner.side_replay import SideReplay
@@ -200,6 +200,8 @@ class RunProcess:
             **operations_of(run), "resume": self._resume, "side-work": lambda call: playing.do_side_work(call, start),
             "continue": lambda call: self._begin_job(_continue(playing, call)),
         }
+        if not opening.document.until_ns:  # a recording without a position would count as damaged
+            journal.reach(Position(run.kernel.now_ns, run.kernel.steps, paused=False))
         self._take_checkpoint(run, at_once=not opening.document.until_ns)  # a new run can be copied from its beginning
         if opening.call.arguments.get("demo") and not opening.document.until_ns:
             self._server.tell("shop", None)
