@@ -310,6 +310,32 @@ def test_what_was_typed_for_a_secrets_file_is_left_out_even_if_kubectl_never_rea
     assert person.verdict() == "same"
 
 
+def test_a_password_inside_a_value_is_left_out_where_it_stands_alone() -> None:
+    person = booted(Person)
+    person.type(
+        """echo '{"user":"webshop","password":"swordfish"}' > c.json""",
+        "kubectl create secret generic a --from-file=c.json",
+        "kubectl create secret generic b --from-literal=c.yaml='api_token: halibut'",
+        "kubectl create secret generic c --from-literal=d='Host=a;Pwd=pilchard'",
+        "echo swordfish halibut pilchard webshop",
+    )
+    assert "webshop" in to_text(assert_left_out(person, "swordfish", "halibut", "pilchard").document)
+
+
+def test_drafts_comments_and_files_with_a_mistyped_name_lose_their_values() -> None:
+    person = booted(Person)
+    person.edit("vi .env", lambda _: "DB_PASS=swordfish\n")
+    person.edit("vi .env", lambda _: "DB_PASS=halibut\n")
+    person.edit("vi s.yaml", lambda _: "\n".join(manifest("a", "# old password: pilchard", "stringData: {a: anchovy}")))
+    person.edit("vi notes", lambda _: "A=unrelated\n")
+    person.type(
+        "kubectl create secret generic a --from-env-file=.env", "echo API_KEY=mackerel > prod.env",
+        "kubectl create secret generic b --from-env-file=prod.evn",
+    )
+    shared = assert_left_out(person, "swordfish", "halibut", "pilchard", "anchovy", "mackerel")
+    assert "unrelated" in to_text(shared.document)
+
+
 @pytest.mark.integration
 def test_common_values_are_replaced_only_where_they_are_secret() -> None:
     person = booted(Person)

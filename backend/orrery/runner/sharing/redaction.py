@@ -19,7 +19,7 @@ from orrery.run.simulation import Simulation
 from orrery.runner.sharing.payloads import binary_of, rewritten, typed_texts
 from orrery.runner.sharing.public import PLACEHOLDER, PLACEHOLDER_NUMBER, is_public, names_in
 from orrery.runner.sharing.spellings import SEAM, Replacement, Replacer, encoded, is_common, is_password, text_in_base64
-from orrery.runner.sharing.written import assignments_in, pairs_in, written_in
+from orrery.runner.sharing.written import assignments_in, saved_for_secrets, settings_in, written_in
 from orrery.teaching.exercises.exercise_run import BEGIN
 
 _REGISTRY_KEYS = (".dockerconfigjson", ".dockercfg")
@@ -93,6 +93,8 @@ def _spelled_out(inputs: tuple[InputDocument, ...], objects: list[Any], texts: l
             yield from entries_of(each)
     for text in texts:
         yield from written_in(text)
+    saves = (each.payload for each in inputs if each.kind == "terminal-save")
+    yield from saved_for_secrets(((each["name"], each["text"]) for each in saves), texts)
 
 
 def _collect(value: Any, objects: list[Any], texts: list[str]) -> None:
@@ -115,7 +117,7 @@ def _parts(entry: SecretEntry, assigned: Iterable[str], names: str, *, is_found:
     for login in _logins(entry).values():
         yield from (SecretEntry(name, each) for name, each in login.items())
     yield from (SecretEntry("password", each) for each in _URL_PASSWORD.findall(value))
-    for pair in pairs_in(value) if "\n" in value.strip() else ():
+    for pair in settings_in(value):
         if is_password(pair.key) or (_CREDENTIAL.search(pair.key) and not is_common(pair.value, names)):
             yield pair
     if not is_found and not _logins(entry):

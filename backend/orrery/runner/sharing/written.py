@@ -5,8 +5,9 @@ So nothing here expects valid YAML or a valid command.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
+from difflib import get_close_matches
 from textwrap import dedent
 
 from orrery.machinery.yaml import ParseError, parse_yaml
@@ -21,6 +22,7 @@ from orrery.userland.shell.builtins import BUILTINS
 from orrery.userland.tools.table import TOOLBOX
 
 MOST_STEPS = 4  # through variables and command substitutions, from a Secret's value to its source
+SIMILAR_NAME = 0.87  # prod.evn is as similar to prod.env
 
 _ASSIGNMENT = re.compile(rf"(?<![^\s;&(])([A-Za-z_]\w*)=({WORD})")
 _OPTION = re.compile(
@@ -43,6 +45,8 @@ _AFTER_LITERAL = re.compile(rf"(?<!\S)--(?:from-literal|docker-password)(?:=|{_G
 _NAMED = re.compile(rf"{_GAP}(?:generic|docker-registry){_GAP}(?!-)")
 _PATCH = re.compile(rf"(?<!\S)(?:-p|--patch)(?:=|{_GAP})?({WORD})")
 _QUOTED_PAIR = re.compile(r"""([-\w.]+)"?\s*:\s*"((?:\\.|[^"\\])*)""")
+_INLINE = re.compile(r"""(?<![-\w.])([-\w.]+)(?:=|: )["']?([^\s"',;&}]+)""")
+_COMMENTED = re.compile(r"""(?mi)(?:^|\s)#.*?(pass\w*|pwd?|secret|token|key)["']?\s*[:=]\s*["']?([^\s"']+)""")
 _PROGRAMS = frozenset((*COMMANDS, *BUILTINS, *TOOLBOX.table, "k", "do", "done", "then", "else", "fi", "esac", "}", ")"))
 _EXPANSION = re.compile(r"\$\(|`|\$\{?([A-Za-z_]\w*)")
 _NEXT_DOCUMENT = re.compile(r"(?m)^(?=---|[ \t]*- apiVersion:|(?:kubectl|k|cat) )")
@@ -75,6 +79,13 @@ def written_in(text: str) -> Iterator[SecretEntry]:
         entries = dict.fromkeys(sources)
 
 
+def saved_for_secrets(saves: Iterable[tuple[str, str]], texts: Iterable[str]) -> Iterator[SecretEntry]:
+    """Yields the entries in every version of the files that `create secret` names. `saves` has paths and contents."""
+    named = {name: option for text in texts for name, option in _files_named_in(text).items()}
+    for path, content in saves:
+        yield from _in_file(content, _options_for(path.rpartition("/")[2], named))
+
+
 def assignments_in(text: str) -> Iterator[SecretEntry]:
     """Yields the name and the value of each shell variable that is set."""
     return (SecretEntry(name, unquoted(word)) for name, word in _ASSIGNMENT.findall(text))
@@ -83,6 +94,11 @@ def assignments_in(text: str) -> Iterator[SecretEntry]:
 def pairs_in(text: str) -> list[SecretEntry]:
     """Returns the lines of the form `KEY=VALUE` or `KEY: VALUE`."""
     return [SecretEntry(*each) for each in _PAIR.findall(text)]
+
+
+def settings_in(text: str) -> list[SecretEntry]:
+    """Returns the settings in a file or a connection string, whether they have a line each or share one."""
+    return [*pairs_in(text), *(SecretEntry(*each) for form in (_QUOTED_PAIR, _INLINE) for each in form.findall(text))]
 
 
 def _in_options(text: str) -> Iterator[SecretEntry]:
@@ -127,20 +143,38 @@ def _in_commands(text: str) -> Iterator[SecretEntry]:
 
 def _in_sources(text: str) -> Iterator[SecretEntry]:
     """Yields what was typed into the input of `create secret`, or into a file that it names."""
-    options = {
+    named = _files_named_in(text)
+    for pipeline in pipelines_in(text) if named else ():
+        options = [option for name in pipeline.files for option in _options_for(name, named)]
+        if command := _COMMAND.search(pipeline.text):
+            options += (option for option, word in _FILE_OPTION.findall(command["rest"]) if _INPUT.search(word))
+        for content in (*printed_words(pipeline.text), pipeline.document):
+            yield from _in_file(content, options)
+
+
+def _files_named_in(text: str) -> dict[str, str]:
+    """Returns the names of the files that `create secret` was given, each with its option."""
+    return {
         re.split("[=/]", path)[-1]: option for found in _COMMAND.finditer(text)
         for option, word in _FILE_OPTION.findall(found["rest"]) for path in unquoted(word).split(",")
     }
-    for pipeline in pipelines_in(text) if options else ():
-        read = [option for name, option in options.items() if name in pipeline.files]
-        if command := _COMMAND.search(pipeline.text):
-            read += (option for option, word in _FILE_OPTION.findall(command["rest"]) if _INPUT.search(word))
-        for content in (*printed_words(pipeline.text), pipeline.document) if read else ():
-            yield from pairs_in(content) if "from-env-file" in read else [SecretEntry("", content)]
+
+
+def _options_for(name: str, named: Mapping[str, str]) -> list[str]:
+    """Returns the options that name a file, even with two letters swapped or one too many or too few."""
+    return [named[each] for each in get_close_matches(name, named, cutoff=SIMILAR_NAME)]
+
+
+def _in_file(content: str, options: Collection[str]) -> list[SecretEntry]:
+    """Returns the entries that some options of `create secret` make of a file."""
+    if "from-env-file" in options:
+        return pairs_in(content)
+    return [SecretEntry("", content)] if options else []
 
 
 def _in_manifests(text: str) -> Iterator[SecretEntry]:
     for document in filter(_ABOUT_A_SECRET.search, _NEXT_DOCUMENT.split(text)):
+        yield from (SecretEntry(*each) for each in _COMMENTED.findall(document))
         for found in _DATA.finditer(document):
             yield from entries_of({found["field"] or found["inline"]: _content(found["block"] or found["flow"])})
         for secret in _secrets_in(document.splitlines()):
