@@ -123,6 +123,8 @@ def test_a_list_may_have_one_column_or_commas_in_names(text, students):
     (b"id;name\n0071;Hana\n0072;Bo\nGesamt;2\n", "line 4 does not look like a student"),
     ("학번,이름\n0071,김하나\n담당교수,홍길동\n".encode(), "line 3 does not look like a student"),
     (b"id,name,note\n0071,Hana,\n,,Bo\n", "line 3 is missing"),
+    (b"id,name\n0071,Hana\n0072,???\n", "line 3: the name .* looks garbled"),
+    (b"id,name\n0071,#N/A\n0072,Bo\n", "line 2: the name .* looks garbled"),
     ("id;name\n1001;Eva Größ\n1002;Tom Smith\n".encode("cp1252"), "line 2: the name .* looks garbled"),
 ], ids=lambda value: value if isinstance(value, str) else "")
 def test_a_list_that_is_not_clear_is_refused_with_the_place(data, said):

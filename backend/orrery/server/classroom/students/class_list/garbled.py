@@ -18,7 +18,8 @@ _FAMILY_NAME = re.compile(
     r"(?<![가-힣])[김이박최정강조윤장임한오서신권황안송전홍유류고문양손배백허남심노하곽성차주우구민진나라지엄채원천방공현함변염여추도소석"
     r"선설마길연위표명기반왕금옥육인맹제모탁국어은편용예경봉사부가복태목형피두감음빈동온호범좌팽승간상시갈단견당화독림리]"
 )
-_ANY_ENCODING = re.compile(r"[a-z][\u4e00-\u9fff\uf900-\ufaff]")  # "Größe" is valid CP949, with a Chinese character
+# "Größe" is valid CP949, with a Chinese character. Excel writes ? for what a code page lacks, and #N/A for an error.
+_ANY_ENCODING = re.compile(r"[a-z][\u4e00-\u9fff\uf900-\ufaff]|\?|^#[A-Z]")
 _GUESSED_ENCODING = re.compile(rf"(?![ -~’·]|{_WESTERN}|{_HANGUL}).|[a-z][À-ÞŒŠŽ]|{_WESTERN}{{4}}")
 
 
@@ -34,4 +35,4 @@ def garbled_names(names: Sequence[str], *, is_unicode: bool) -> set[str]:
 
 def _is_unusual(name: str) -> bool:
     is_rare = any(len(each.encode("euc_kr")) > 2 for each in re.findall(_HANGUL, name))
-    return is_rare or any(each.search(name) for each in (_GUESSED_ENCODING, _MISPLACED))
+    return is_rare or any(each.search(name) for each in (_ANY_ENCODING, _GUESSED_ENCODING, _MISPLACED))
