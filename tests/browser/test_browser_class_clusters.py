@@ -97,6 +97,18 @@ def test_a_branch_of_ones_own_runs_in_the_browser_and_moves(chromium, server, pr
     assert student.errors == []
 
 
+def test_a_cluster_in_the_browser_is_closed_during_an_exam(chromium, server):
+    student = student_at(chromium, server, "#/exercise/run-this-pod")
+    student.part("task").wait_for()
+    until_kept(student)
+    practice = student.page.url
+    student.page.goto(f"{server.address}/#/exercises/exam")
+    student.part("exam-begin").click()
+    student.part("exam-end").wait_for()
+    student.page.goto(practice)
+    student.expect(lambda: "own-" not in student.page.url and student.part("closed-view").count())
+
+
 def runs_on_the_server(student: Stage, presenter: Member) -> None:
     student.part("task").wait_for()
     assert row_of(presenter)["branch"] and not row_of(presenter)["is_in_browser"]

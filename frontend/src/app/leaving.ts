@@ -2,8 +2,6 @@
 import { attempt } from '../actions/actions';
 import { teaching } from '../actions/teaching.svelte';
 import { presentation } from '../settings/presentation.svelte';
-import { inClass } from '../backends/current';
-import { currentBranch } from '../state/currentBranch.svelte';
 import { store } from '../state/store.svelte';
 import { faultPanel } from '../state/panel.svelte';
 import { undoOffer } from '../state/undoOffer.svelte';
@@ -23,5 +21,5 @@ export function leaveLessonFor(exercise: string): void {
 /** Leaves what the page plays without the server, which has closed everything else. */
 export function leaveForExam(): void {
   if (teaching.own) leaveLessonFor('');
-  if (store.prepared || inClass?.runsHere(currentBranch.id)) store.goTo('main');
+  if (store.prepared) store.goTo('main');
 }

@@ -24,6 +24,7 @@ function finding(kind: Finding['kind'], icon: Finding['icon'], title: DisplayTex
 export function ofThePage(): Finding[] {
   const views = VIEWS.flatMap((view) => {
     if (view === 'exercise') return []; // each is found by its title
+    if (store.inExam && view !== 'exercises') return [];
     const entry = ENTRIES.find(({ views }) => views.includes(view))!;
     return access.may(entry.need) ? [finding('view', view, inBoth(`view.${view}`), () => route.go(view), '', inBoth(entry.word))] : [];
   });

@@ -31,6 +31,12 @@
     return () => (socket.close(), onLost(false));
   }
 
+  /** A cluster in this browser knows nothing of the class's exams, so the page leaves it while one applies. */
+  function takeFromServer(frame: ServerFrame): void {
+    if (frame.type !== 'locks') store.take(frame);
+    else if (frame.is_exam) store.goTo('main');
+  }
+
   function takeOwn(branches: readonly BranchView[]): void {
     store.follow(branches, true);
     keep({ branches: branches.map((each) => ({ ...each, state: each.state === 'failed' ? each.state : 'stored' })) });
@@ -57,7 +63,7 @@
   });
   $effect(() => void (isHere && access.noteConnection(isServerLost)));
   $effect(() => void (isHere && progress && untrack(report)));
-  $effect(() => (isHere ? untrack(() => listen(() => server.socket('/ws', 'main'), (frame) => store.take(frame), (isLost) => (isServerLost = isLost))) : undefined));
+  $effect(() => (isHere ? untrack(() => listen(() => server.socket('/ws', 'main'), takeFromServer, (isLost) => (isServerLost = isLost))) : undefined));
   $effect(() => (own && phase === 'live' ? untrack(() => listen(() => own.socket('/ws', false), (frame) => frame.type === 'branches' && takeOwn(frame.branches))) : undefined));
   // The download begins while the lecturer still explains the exercise.
   $effect(() => void (store.lesson?.exercise && !own && !link.usesServer && access.view.role !== 'presenter' && untrack(() => link.start())));
