@@ -26,7 +26,6 @@ const KNOW_THE_KIND = [
   'app/TopBar.svelte',
   'app/access/JoinDialog.svelte',
   'app/access/browserWork.ts',
-  'app/leaving.ts',
   'views/exercises/MoveButton.svelte',
 ];
 
