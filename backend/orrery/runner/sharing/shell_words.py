@@ -20,7 +20,7 @@ _READERS = frozenset((
 ))
 
 
-class Pipeline(NamedTuple):
+class TypedPipeline(NamedTuple):
     """`document` is the text of its here-document, and `files` are the names of those that it writes."""
 
     text: str
@@ -64,7 +64,7 @@ def _source_words(commands: str, uses_arguments: Callable[[str], bool]) -> Itera
         previous = token
 
 
-def pipelines_in(text: str) -> Iterator[Pipeline]:
+def pipelines_in(text: str) -> Iterator[TypedPipeline]:
     """Yields the pipelines of a text that begins with a command."""
     at = 0
     while found := _PIPELINE.search(text, at):
@@ -74,4 +74,4 @@ def pipelines_in(text: str) -> Iterator[Pipeline]:
             assert end is not None
             at, document = end.end(), text[begin + 1 : end.start()]
         written = (unquoted(each).rpartition("/")[2] for each in _OUTPUT.findall(found[0]))
-        yield Pipeline(found[0], document, frozenset(written))
+        yield TypedPipeline(found[0], document, frozenset(written))
