@@ -111,3 +111,27 @@ def test_a_trace_on_stdout_is_appended_to_the_file_that_stdout_goes_to():
     lines = Path("log").read_text().splitlines()
     assert lines[0] == "earlier" and lines[1].startswith('{"type"') and lines[-1].startswith('{"virtual_s"')
     assert orrery([*RUN, "--trace", os.devnull]) == 0
+
+
+INTERRUPTED_IN_THE_COLLECTOR = """
+import gc, glob, signal
+from orrery.cli import main
+
+def interrupt(phase, details):
+    if glob.glob(".orrery-*/*"):
+        gc.callbacks.remove(interrupt)
+        raise KeyboardInterrupt
+
+signal.signal(signal.SIGINT, signal.default_int_handler)
+gc.callbacks.append(interrupt)
+main()
+"""
+
+
+@pytest.mark.integration
+def test_ctrl_c_during_a_garbage_collection_still_stops_a_command():
+    arguments = ["run", "--for", "10m", "--config", "cluster.yaml", "--trace", "trace.jsonl"]
+    ended = subprocess.run(
+        [sys.executable, "-c", INTERRUPTED_IN_THE_COLLECTOR, *arguments], capture_output=True, text=True, check=False
+    )
+    assert ended.returncode == 130 and "Traceback" not in ended.stderr and not Path("trace.jsonl").exists()

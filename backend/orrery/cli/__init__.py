@@ -23,10 +23,12 @@ def main() -> None:
     import warnings
 
     from orrery.cli.application import run
+    from orrery.cli.interrupts import repeat_dropped_interrupts
     from orrery.runner.collector import collect_rarely
 
     # A run may end between an action and its first step.
     warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)
+    repeat_dropped_interrupts()
     collect_rarely()
     atexit.register(gc.freeze)  # otherwise Python frees every simulated cluster, object by object, before it exits
     sys.exit(run(sys.argv[1:]))
