@@ -317,22 +317,23 @@ def test_a_password_inside_a_value_is_left_out_where_it_stands_alone() -> None:
         "kubectl create secret generic a --from-file=c.json",
         "kubectl create secret generic b --from-literal=c.yaml='api_token: halibut'",
         "kubectl create secret generic c --from-literal=d='Host=a;Pwd=pilchard'",
-        "echo swordfish halibut pilchard webshop",
+        r"printf 'db:\n  password: anchovy\nuser: app\n' > c.yaml; kubectl create secret generic d --from-file=c.yaml",
+        "echo swordfish halibut pilchard anchovy webshop",
     )
-    assert "webshop" in to_text(assert_left_out(person, "swordfish", "halibut", "pilchard").document)
+    assert "webshop" in to_text(assert_left_out(person, "swordfish", "halibut", "pilchard", "anchovy").document)
 
 
 def test_drafts_comments_and_files_with_a_mistyped_name_lose_their_values() -> None:
     person = booted(Person)
     person.edit("vi .env", lambda _: "DB_PASS=swordfish\n")
-    person.edit("vi .env", lambda _: "DB_PASS=halibut\n")
+    person.edit("vi .env", lambda _: "# OLD=marlin77\nDB_PASS=halibut # was snapper8\n")
     person.edit("vi s.yaml", lambda _: "\n".join(manifest("a", "# old password: pilchard", "stringData: {a: anchovy}")))
     person.edit("vi notes", lambda _: "A=unrelated\n")
     person.type(
         "kubectl create secret generic a --from-env-file=.env", "echo API_KEY=mackerel > prod.env",
         "kubectl create secret generic b --from-env-file=prod.evn",
     )
-    shared = assert_left_out(person, "swordfish", "halibut", "pilchard", "anchovy", "mackerel")
+    shared = assert_left_out(person, "swordfish", "halibut", "pilchard", "anchovy", "mackerel", "marlin", "snapper")
     assert "unrelated" in to_text(shared.document)
 
 

@@ -46,7 +46,9 @@ _NAMED = re.compile(rf"{_GAP}(?:generic|docker-registry){_GAP}(?!-)")
 _PATCH = re.compile(rf"(?<!\S)(?:-p|--patch)(?:=|{_GAP})?({WORD})")
 _QUOTED_PAIR = re.compile(r"""([-\w.]+)"?\s*:\s*"((?:\\.|[^"\\])*)""")
 _INLINE = re.compile(r"""(?<![-\w.])([-\w.]+)(?:=|: )["']?([^\s"',;&}]+)""")
-_COMMENTED = re.compile(r"""(?mi)(?:^|\s)#.*?(pass\w*|pwd?|secret|token|key)["']?\s*[:=]\s*["']?([^\s"']+)""")
+_COMMENT = re.compile(r"(?<!\S)#(.*)")
+_AFTER_A_PASSWORD = re.compile(r"""(?i)(?:pass\w*|pwd?|secret|token|key)["']?\s*[:=]\s*["']?([^\s"']+)""")
+_LETTERS_AND_DIGITS = re.compile(r"""(?<![^\s"'=:(])(?=\w*\d)(?=\w*[A-Za-z])\w{6,}[^\s"'),]*""")
 _PROGRAMS = frozenset((*COMMANDS, *BUILTINS, *TOOLBOX.table, "k", "do", "done", "then", "else", "fi", "esac", "}", ")"))
 _EXPANSION = re.compile(r"\$\(|`|\$\{?([A-Za-z_]\w*)")
 _NEXT_DOCUMENT = re.compile(r"(?m)^(?=---|[ \t]*- apiVersion:|(?:kubectl|k|cat) )")
@@ -148,7 +150,8 @@ def _in_sources(text: str) -> Iterator[SecretEntry]:
         options = [option for name in pipeline.files for option in _options_for(name, named)]
         if command := _COMMAND.search(pipeline.text):
             options += (option for option, word in _FILE_OPTION.findall(command["rest"]) if _INPUT.search(word))
-        for content in (*printed_words(pipeline.text), pipeline.document):
+        printed = (word.replace("\\n", "\n") for word in printed_words(pipeline.text))
+        for content in (*printed, pipeline.document):
             yield from _in_file(content, options)
 
 
@@ -168,13 +171,20 @@ def _options_for(name: str, named: Mapping[str, str]) -> list[str]:
 def _in_file(content: str, options: Collection[str]) -> list[SecretEntry]:
     """Returns the entries that some options of `create secret` make of a file."""
     if "from-env-file" in options:
-        return pairs_in(content)
+        return [*pairs_in(content), *_in_comments(content)]
     return [SecretEntry("", content)] if options else []
+
+
+def _in_comments(text: str) -> Iterator[SecretEntry]:
+    """Yields the words in comments that look like an earlier password."""
+    for comment in _COMMENT.findall(text):
+        for form in (_AFTER_A_PASSWORD, _LETTERS_AND_DIGITS):
+            yield from (SecretEntry("", word) for word in form.findall(comment))
 
 
 def _in_manifests(text: str) -> Iterator[SecretEntry]:
     for document in filter(_ABOUT_A_SECRET.search, _NEXT_DOCUMENT.split(text)):
-        yield from (SecretEntry(*each) for each in _COMMENTED.findall(document))
+        yield from _in_comments(document)
         for found in _DATA.finditer(document):
             yield from entries_of({found["field"] or found["inline"]: _content(found["block"] or found["flow"])})
         for secret in _secrets_in(document.splitlines()):
