@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterator
+from contextlib import closing
 from typing import Any
 
 import pytest
@@ -130,6 +131,7 @@ def test_an_exam_leaves_only_its_tasks_and_their_terminals(server: LiveServer) -
     student.post("control", action="factor", factor=10).raise_for_status()
     until(lambda: student.record["state"] == "passed")
     assert "SECRET" not in json.dumps(student.snapshot) and student.get("objects").status_code == 403
+    assert "is an aid" in typed(student, "dropped"), "solving a task unlocks nothing"
 
     other.branch = ""
     with other.page() as watching:
@@ -142,3 +144,15 @@ def test_an_exam_leaves_only_its_tasks_and_their_terminals(server: LiveServer) -
     for refused in (student.post("fork", t_ns=0), student.post("exercise/help", aid="why"), student.get("recording")):
         assert refused.status_code == 403 and "stays closed after your sitting" in refused.text
     assert student.get("courses").status_code == 200
+
+
+def test_only_the_lecturer_learns_why_a_task_could_not_be_prepared(tmp_path) -> None:
+    (tmp_path / "task.yaml").write_text(EXERCISE.replace("- wait: 1s", "- run: cat SECRET-SETUP"))
+    (tmp_path / "exam.yaml").write_text(EXAM)
+    with closing(classroom.start(tmp_path, SMALL_CLUSTER, f"--lesson={tmp_path}/exam.yaml")) as server:
+        student, presenter = Student(server), Student(server, presents=True)
+        exam = student.get("exercises").json()["exams"][0]["id"]
+        presenter.post("class/exam", exam=exam, is_open=True).raise_for_status()
+        student.ask("begin-exam", exam=exam).raise_for_status()
+        refusal = student.ask("open", exam=exam).text
+        assert "tell your lecturer" in refusal and "SECRET" not in refusal and "SECRET-SETUP" in server.log.read_text()

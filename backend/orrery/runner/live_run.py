@@ -179,6 +179,7 @@ class LiveRun(Simulation):
 
     def configure(self, settings: RunSettings) -> None:
         self.settings = settings
+        self.terminal.in_exam = bool(settings.ends_s)
 
     def poke(self) -> None:
         self.is_poked = True

@@ -13,7 +13,7 @@ from typing import Any
 from orrery.cluster import Cluster
 from orrery.kernel import Host, Process, TraceEvent, localized
 from orrery.kernel.faults import find_host
-from orrery.records.locks import Lock
+from orrery.records.locks import OPEN, Lock
 from orrery.terminal import programs
 from orrery.terminal.carried_session import MAX_CARRIED, CarriedSession
 from orrery.terminal.commands import COMMANDS
@@ -60,6 +60,7 @@ class Terminal:
         self.on_saved: list[Callable[[str, bool], object]] = []  # the command; whether its file is temporary
         self.on_command: list[Callable[[TypedCommand], object]] = []  # when one begins
         self.on_run_once: list[Callable[[TypedCommand, Mapping[str, str]], object]] = []  # the same, with its origin
+        self.in_exam = False  # recorded with each new session, so that a replay refuses the same commands
         self._count = 0
         self._questions = 0
         self._answers: dict[int, Callable[[list[str]], object]] = {}
@@ -101,7 +102,7 @@ class Terminal:
             for orphan in [number for number, session in self._sessions.items() if session.is_orphan]:
                 self.close(orphan)
         number = self._count + 1
-        features = {"shares_home": shares_home, "editor": editor, "downloads": downloads}
+        features = {"shares_home": shares_home, "editor": editor, "downloads": downloads, "in_exam": self.in_exam}
         has = {name: True for name, given in features.items() if given}
         self._kernel.inbox.take("terminal-open", {"session": number, "language": language, "host": host, **has})
         if editor is not None:
@@ -259,6 +260,8 @@ class Terminal:
         running = (each.name for each in self._config.control_planes if self._kernel.hosts[each.name].up)
         host = str(payload["host"]) or next(running, self._config.client.name)
         find_host(self._kernel, host)
+        if payload.get("in_exam"):
+            self.lock_by(lambda: ~OPEN)
         home = self._home if payload.get("shares_home") else home_folder(HOME_FILES)
         show = partial(self._show_editor, number) if payload.get("editor") else None
         downloads = DownloadLink(self._kernel, show) if show is not None and payload.get("downloads") else None

@@ -1,6 +1,7 @@
 """What a student asks about exercises. Requests raise ValueError; those of one student are answered one by one."""
 
 import asyncio
+import logging
 import time
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterable
@@ -43,6 +44,12 @@ IN_A_BROWSER = localized(
     "this exercise runs in your browser: choose 'Move to the server' on the page",
     "이 실습은 브라우저에서 실행 중입니다. 페이지에서 '서버로 옮기기'를 누르세요.",
 )
+NOT_PREPARED = localized(
+    "this task could not be prepared: tell your lecturer, who can read the reason in the server's output",
+    "과제를 준비하지 못했습니다. 강사에게 알려 주세요. 원인은 서버 출력에 표시됩니다.",
+)
+
+log = logging.getLogger("orrery.server.classroom")
 
 
 class ExerciseService:
@@ -304,12 +311,19 @@ class ExerciseService:
         self, key: AttemptKey, earlier: KeptAttempt | None, check_place: Callable[[], object], *, varies: bool = False
     ) -> Branch:
         exercise = await self.exercise_for(key)
-        name = PRIVATE_TASK if (await self.catalogue()).is_private(key.exercise, key.exam) else _name_of(exercise)
+        is_private = (await self.catalogue()).is_private(key.exercise, key.exam)
+        name = PRIVATE_TASK if is_private else _name_of(exercise)
         self.attempts.check_room(key)
         seed = earlier.label.seed if earlier is not None else self._first_seed(key, exercise)
         if varies and seed is not None:
             seed = seed_unlike(exercise, [seed])
-        prepared, run = await self.prepared.take(exercise, seed)
+        try:
+            prepared, run = await self.prepared.take(exercise, seed)
+        except ValueError as error:
+            if not (is_private and key.student):
+                raise
+            log.error("A student could not open a task: %s", error)  # the reason may quote its setup
+            raise ValueError(NOT_PREPARED) from None
         self._make_room(key.student, earlier, check_place)
         taken = TakenHelp(earlier=help_of(earlier).count) if varies else None
         return await self._replace(key, name, run.copy(), earlier, prepared, taken, is_resumed=False)
