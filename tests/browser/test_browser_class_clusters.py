@@ -108,6 +108,13 @@ def test_a_cluster_in_the_browser_is_closed_during_an_exam(chromium, server):
     student.page.goto(practice)
     student.expect(lambda: "own-" not in student.page.url and student.part("closed-view").count())
 
+    student.part("branches").click()
+    own = student.page.locator("[data-branch^=own-] [data-testid=branch-look]")
+    own.wait_for()
+    student.page.context.set_offline(True)
+    own.click()
+    student.expect(lambda: "own-" not in student.page.url and student.part("closed-view").count())
+
 
 def runs_on_the_server(student: Stage, presenter: Member) -> None:
     student.part("task").wait_for()

@@ -61,6 +61,7 @@
     const timer = setInterval(report, REPORT_MS);
     return () => clearInterval(timer);
   });
+  $effect(() => void (isHere && store.inExam && untrack(() => store.goTo('main')))); // without a connection too
   $effect(() => void (isHere && access.noteConnection(isServerLost)));
   $effect(() => void (isHere && progress && untrack(report)));
   $effect(() => (isHere ? untrack(() => listen(() => server.socket('/ws', 'main'), takeFromServer, (isLost) => (isServerLost = isLost))) : undefined));
