@@ -46,7 +46,7 @@ def test_a_clicker_steps_through_a_story_and_a_click_in_an_earlier_step_branches
     stage.time.release()
     stage.part("heal-all").click()
     stage.expect(lambda: "branch=" in stage.page.url and not stage.is_held())
-    stage.expect(lambda: "repaired" in stage.part("story-step").first.get_attribute("title").lower())
+    stage.expect(lambda: stage.part("story-step").first.get_attribute("title") == "Repair", "its story is told")
 
 
 @pytest.mark.long
