@@ -35,7 +35,6 @@ NEITHER = {
     **dict.fromkeys(("kubeadm upgrade", "etcdctl member add"), "one step of a task that has its own test"),
     "host port src dst tcp udp ip ip6 and or not": "the words of a filter",
     **dict.fromkeys(("python -m orrery", "rsync --delete"), "runs on the real machine"),
-    "echo VALUE | rev > file": "an example of what cannot be traced",
     "rewrite name": "a line of a Corefile",
     **dict.fromkeys(("helm template", "kustomize build", "kubectl cluster-info dump"), "makes input for a check"),
     **dict.fromkeys(("sudo apt install ffmpeg chromium", "brew install ffmpeg google-chrome"),
