@@ -22,7 +22,7 @@ from orrery.userland.shell.builtins import BUILTINS
 from orrery.userland.tools.table import TOOLBOX
 
 MOST_STEPS = 4  # through variables and command substitutions, from a Secret's value to its source
-SIMILAR_NAME = 0.87  # prod.evn is as similar to prod.env
+SIMILAR_NAME = 0.87  # so that prod.evn still names prod.env
 
 _ASSIGNMENT = re.compile(rf"(?<![^\s;&(])([A-Za-z_]\w*)=({WORD})")
 _OPTION = re.compile(
