@@ -101,3 +101,19 @@ def test_the_number_of_branches_is_limited(tmp_path: Path, monkeypatch: pytest.M
     with pytest.raises(ValueError, match="not have enough memory"):
         manager._add("two", 5, BranchOrigin())
     manager.close()
+
+
+def test_a_new_branch_takes_no_memory_from_the_checkpoint_that_it_begins_at(tmp_path: Path) -> None:
+    async def run() -> None:
+        manager = RunManager(5, parse(CLUSTER), RunStore(tmp_path), "real-time", checkpoint_memory=300 << 20)
+        try:
+            main = await manager.begin()
+            branch = manager.fork("main", main.now_ns, "new")
+            assert manager.settings_of(main).checkpoint_bytes == 300 << 20
+            await branch.making
+            shares = [manager.settings_of(each).checkpoint_bytes for each in (main, branch)]
+            assert all(shares) and sum(shares) == 300 << 20
+        finally:
+            manager.close()
+
+    asyncio.run(asyncio.wait_for(run(), HANG_S))

@@ -387,8 +387,10 @@ class RunManager:
         return self.branches.get(branch.id) is branch and not self._is_stopping
 
     def _checkpoint_bytes_of(self, branch: Branch) -> int:
-        """A branch's share. Most new ones are made from main, then from the presenter's that people look at."""
-        playing = [each for each in self.branches.values() if each.state in ("ready", "making") and each.id != MAIN]
+        """A branch's share. Most new ones are made from main, then from the presenter's that people look at. A new one
+        has none until it has its process, or it could displace the checkpoint that it is about to begin at."""
+        others = (each for each in self.branches.values() if each.id != MAIN)
+        playing = [each for each in others if each.state == "ready" or (each.state == "making" and each.process)]
         presented = [each.id for each in sorted(playing, key=lambda each: -each.pages) if not each.owner]
         students = [each.id for each in playing if each.owner]
         shares = checkpoint_shares(self._checkpoint_bytes * self.processes.machines, [MAIN, *presented], students)
