@@ -259,15 +259,15 @@ def test_a_script_that_fails_on_a_placeholder_keeps_its_findings():
     ]
     doubted = [each for each in report.unchecked if "only because values were replaced" in each.reason]
     assert {each.subject.rpartition("/")[2] for each in doubted} == {"length", "twice"}
-    assert not any(each in str(report) for each in ("Zq0123", "WnE5", "Zqdatabase"))
+    assert not any(each in str(report) for each in ("production-eu", "STATUS_SERVING", "Zq0123", "WnE5", "Zqdatabase"))
 
 
-def test_only_plain_words_stay_because_a_script_searches_for_them():
+def test_only_the_part_of_a_word_stays_that_a_script_searches_for():
     text = 'echo $MODE $OTHER | grep -q prod && sleep 10; grep -q Zq81token /a; case $A in blue|mauve*) exit;; esac'
-    container = script(text, MODE="production", OTHER="Zq7prod9x", A="mauveish", UNUSED="reproduce")
+    container = script(text, MODE="prodigalson", OTHER="Zq7prod9x", A="mauveish", UNUSED="reproduce")
     kept = str(Redactor([obj := workload("a", container=container)]).redacted(obj))
-    assert all(each in kept for each in ("grep -q prod ", "production", "blue|mauve*", "mauveish"))
-    assert not any(each in kept for each in ("Zq7prod9x", "Zq81token", "reproduce"))
+    assert all(each in kept for each in ("grep -q prod ", "'prodplaceholder", "blue|mauve*", "'mauveplaceholder"))
+    assert not any(each in kept for each in ("igalson", "Zq7", "9x", "Zq81token", "reproduce"))
 
 
 @pytest.mark.integration

@@ -77,12 +77,9 @@ class TextReader:
         yield from _DIRECTIVE.findall(text)  # nginx refuses to start unless it knows them all
 
 
-def searched_words(script: str, texts: Iterable[str]) -> Iterator[str]:
-    """Yields the words that a script searches for, and those that contain one of them in the script or other texts."""
-    wanted = _SEARCHED.findall(script[:MOST_TEXT]) if _SEARCHES.search(script) else ()
-    patterns = [re.compile(word, re.IGNORECASE) for word in dict.fromkeys(wanted)]
-    for text in (script, *texts) if patterns else ():
-        yield from _matched_words(patterns, text[:MOST_TEXT], 0)
+def searched_words(script: str) -> list[str]:
+    """Returns the words that a script searches for."""
+    return _SEARCHED.findall(script[:MOST_TEXT]) if _SEARCHES.search(script) else []
 
 
 def _may_be_in_cluster(address: NamedAddress) -> bool:

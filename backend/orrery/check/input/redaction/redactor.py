@@ -127,11 +127,9 @@ class Redactor:
         own = [{"name": name, "value": value} for name, value in variables.items()]
         commands = {path: [each for each, _ in values_at(container, f"{path}.*")] for path in _COMMANDS}
         commands["command"] += commands.pop("args")
-        cleaned = [self._clean_command([*map(str, words)]) for words in commands.values() if words]
-        scripts = "\n".join(map(" ".join, cleaned))
-        used = {name: None for name in _VARIABLE.findall(scripts) if name in variables}
-        self._words.read.update(searched_words(scripts, map(variables.__getitem__, used)))
-        for words in cleaned:
+        for words in filter(None, commands.values()):
+            words = self._clean_command([*map(str, words)])
+            self._words.searched.update(searched_words(" ".join(words)))
             line, _ = expanded_settings({"command": words, "env": own}, "", variables)
             self._words.read.update(self._reader.in_program(" ".join(words)), self._reader.in_program(line))
         texts = variable_texts(expanded_settings({"env": own}, "", variables)[1])

@@ -16,6 +16,7 @@ _PIECE = re.compile(
 )
 _SHORT_OPTIONS = re.compile(r"[A-Za-z]{1,5}|[A-Za-z]{1,3}\d{1,5}")
 _SMALL = re.compile(r"[A-Za-z](?:-[A-Za-z\d])?|\d{1,5}(?:-\d{1,2}|(?i:[kmgt]i?b?|[mun]?s|[bdhw]|e\d))?")
+_PLAIN = re.compile(r"[-a-z_]+|[-A-Z_]+")
 _BASE64 = re.compile(r"[A-Za-z0-9+/]{6,}={0,2}")
 _ORDINAL = re.compile(r"-\d{1,3}$")
 _SUBSTITUTE = re.compile(rf"{NUMBERED.pattern}|(?<!\d)10\d{{4,}}")
@@ -49,6 +50,7 @@ class WordFilter:
     def __init__(self) -> None:
         self.names: set[str] = set()  # the words in the input's names, and their parts between dashes
         self.read: set[str] = set()  # the words that a rule has looked for
+        self.searched: set[str] = set()  # the words that a script looks for, also inside other words
         self._numbers: dict[str, int] = {}
 
     def add_names(self, texts: Iterable[str]) -> None:
@@ -87,4 +89,14 @@ class WordFilter:
             return found[0]
         if found["dash"]:
             return f"-{word[0]}{self.filtered(word[1:])}"
-        return self.number(word) if word.isascii() and word.isdigit() else self.placeholder(word)
+        return self.number(word) if word.isascii() and word.isdigit() else self._around_searched(word)
+
+    def _around_searched(self, word: str) -> str:
+        """Replaces a word, except for the part that a script searches for. Random text would contain one by chance, so
+        this applies only to words of letters in one case."""
+        is_plain = _PLAIN.fullmatch(word) is not None
+        parts = sorted((-len(each), each) for each in self.searched if is_plain and each.lower() in word.lower())
+        if not parts:
+            return self.placeholder(word)
+        before, kept, after = re.split(f"(?i)({parts[0][1]})", word, maxsplit=1)
+        return f"{before and self.placeholder(before)}{kept}{after and self.placeholder(after)}"
