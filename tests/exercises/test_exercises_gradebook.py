@@ -262,6 +262,16 @@ def test_a_late_hand_in_does_not_replace_the_grades_of_the_others(replays, capsy
     assert grade("ann", "late") == 0 and len(rows("book.csv")) == 3
 
 
+def test_corrections_by_hand_survive_grading_again(replays, capsys):
+    assert grade(write("ann", WHOLE)) == grade("ann", write("late", HALF)) == 0
+    assert not [*Path().glob("*-earlier-*")], "no row has changed"
+    graded = Path("book.csv").read_bytes()
+    for number in (1, 2):
+        Path("book.csv").write_bytes(corrected := graded.replace(b"ann,3", f"ann,{6 + number}".encode()))
+        assert grade("ann", "late") == 0 and f"kept as book-earlier-{number}.csv" in capsys.readouterr().out
+        assert Path(f"book-earlier-{number}.csv").read_bytes() == corrected != Path("book.csv").read_bytes() == graded
+
+
 def test_a_folder_is_graded_with_its_subfolders(replays, capsys):
     Path("in/bob").mkdir(parents=True)
     write("in/ann.json", WHOLE)

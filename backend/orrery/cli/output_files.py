@@ -12,6 +12,7 @@ import signal
 import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
+from itertools import count
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
@@ -59,6 +60,18 @@ class OutputFile:
     def write(self, data: bytes) -> None:
         with self.opened() as file, self.reporting():
             file.write(data)
+
+    def keep_lines_missing_from(self, data: bytes) -> Path | None:
+        """Copies the file to a new name beside it, and returns that, if it has a line that the new content lacks."""
+        with self.reporting():
+            if self._is_stream() or not self.path.exists():
+                return None
+            if set(self.path.read_bytes().splitlines()) <= set(data.splitlines()):
+                return None
+            names = (self.path.with_stem(f"{self.path.stem}-earlier-{number}") for number in count(1))
+            copy = next(name for name in names if not name.exists())
+            shutil.copy2(self.path, copy)
+            return copy
 
     @contextmanager
     def opened(self) -> Iterator[BinaryIO]:

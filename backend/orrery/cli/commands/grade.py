@@ -101,16 +101,14 @@ def command(
     click.echo("\n".join(grade_tables.table(graded, exercises)))
     if any(each.trust for each in graded):
         click.echo(key.summary)
-    details.write(spreadsheet(grade_tables.csv_rows(graded, exercises)))
-    click.echo(f"Wrote {details.path}.")
+    _write_table(details, spreadsheet(grade_tables.csv_rows(graded, exercises)))
     if book is not None:
         if given is None and not names and not is_exam:
             click.echo(
                 "Without --lesson or --exercise, the gradebook includes every exercise that at least one student "
                 "started."
             )
-        book.write(spreadsheet(grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam)))
-        click.echo(f"Wrote {book.path}.")
+        _write_table(book, spreadsheet(grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam)))
     return int(any(each.has_problem for each in graded))
 
 
@@ -203,6 +201,15 @@ def _output(option: str, path: Path, kind: FileKind, inputs: Sequence[str | Path
             f"put the name of a CSV file after {option}."
         )
     return OutputFile(path, kind, inputs, option=option)
+
+
+def _write_table(output: OutputFile, table: bytes) -> None:
+    """Writes a table, and keeps the earlier one if a row changes, because somebody may have corrected it by hand."""
+    earlier = output.keep_lines_missing_from(table)
+    output.write(table)
+    click.echo(f"Wrote {output.path}.")
+    if earlier is not None:
+        click.echo(f"Some of its rows have changed, so the earlier table was kept as {earlier}.")
 
 
 def _new_file(taken: Path | None) -> Path:
