@@ -107,13 +107,16 @@ def test_a_cluster_in_the_browser_is_closed_during_an_exam(chromium, server):
     student.part("exam-end").wait_for()
     student.page.goto(practice)
     student.expect(lambda: "own-" not in student.page.url and student.part("closed-view").count())
+    assert not student.part("branches").count(), "it could be opened there without a connection"
 
-    student.part("branches").click()
-    own = student.page.locator("[data-branch^=own-] [data-testid=branch-look]")
-    own.wait_for()
-    student.page.context.set_offline(True)
-    own.click()
-    student.expect(lambda: "own-" not in student.page.url and student.part("closed-view").count())
+
+def test_a_run_link_is_not_replayed_in_the_browser_during_an_exam(chromium, server, presenter):
+    student = student_at(chromium, server, "#/exercises/exam")
+    student.part("exam-begin").click()
+    student.part("exam-end").wait_for()
+    with student.page.expect_response("**/api/open") as answer:
+        student.page.goto(f"{server.address}/?lang=en#run={presenter.http.get('/api/run').json()['code']}")
+    assert answer.value.status == 403 and student.page.workers == []
 
 
 def runs_on_the_server(student: Stage, presenter: Member) -> None:

@@ -22,6 +22,10 @@ def test_explain_counts_as_a_hint_and_an_exam_closes_it(stage: Stage) -> None:
     stage.part("exam-begin").click()
     try:
         stage.part("exam-end").wait_for()
+        stage.page.keyboard.press("Control+k")
+        stage.page.keyboard.type("Machines")
+        stage.expect(lambda: stage.part("finder").locator("[aria-expanded=false]").count(), "no closed view is offered")
+        stage.page.keyboard.press("Escape")
         for place in ("explain", "course", "exercise/pending-pods"):
             go(place)
             stage.expect(lambda: "An exam is in progress" in stage.shown("closed-view"), place)

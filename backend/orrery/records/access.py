@@ -30,6 +30,7 @@ class AccessView(Model):
     student_id: str             # in the class list; "" without a code
     needs_code: bool            # to vote and to do exercises
     has_listed_name: bool       # the name cannot be changed
+    is_in_exam: bool            # the rules of an exam apply to this person now
 
 
 class SecretRequest(Model):

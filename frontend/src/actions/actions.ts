@@ -85,7 +85,7 @@ export function forget(): void {
 export function undo(): void {
   if (unanswered.size > 0) return void Promise.all(unanswered).then(undo, () => undefined); // a refused one has changed nothing
   const back = last?.back;
-  if (!back) return toast(t('act.nothingToUndo'), false);
+  if (!back) return store.inExam ? undefined : toast(t('act.nothingToUndo'), false);
   forget();
   back();
 }

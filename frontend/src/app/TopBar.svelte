@@ -39,7 +39,7 @@
     <h1 class={['weight-650 tight text-20', { sr: phone || narrow }]}>{t('app.name')}</h1>
     <Places />
     {#if !backend.isLive}<button class="button small" title={t('saved.about')} data-testid="saved-badge" onclick={COMMANDS.share.run}><Icon name="file" size={1} />{t('saved.badge')}</button>
-    {:else}<Branches />{/if}
+    {:else if !store.inExam}<Branches />{/if}
   </div>
   <div>{#if phone && !settings.upright}<ViewSwitch />{/if}</div>
   <div class="tools flex nowrap" data-keeps-following>

@@ -19,6 +19,7 @@ export const WITHOUT_CLASS: AccessView = {
   student_id: '',
   needs_code: false,
   has_listed_name: false,
+  is_in_exam: false,
 };
 
 export interface Sent {

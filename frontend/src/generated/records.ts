@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 f8b4990edcc866a31c303e0c184c4b2423d6aee1d18f6047de60f8ea9b4e95ca
+// schema sha256 edbd44ca8029a59276bdaa7b7cdfc8963e7cc408a4503e132d8371f2cc253254
 
 export type Records = unknown;
 export type ServerFrame =
@@ -60,6 +60,7 @@ export interface AccessView {
   check_refusal: Words | string;
   has_listed_name: boolean;
   is_class: boolean;
+  is_in_exam: boolean;
   is_shared: boolean;
   name: string;
   needs_code: boolean;

@@ -6,6 +6,7 @@
   import { t } from '../../text/index.svelte';
   import { attempt } from '../../actions/actions';
   import { dialogs } from '../../state/dialogs.svelte';
+  import { store } from '../../state/store.svelte';
   import { fetchOffers } from '../../actions/menus/groups';
   import { Loader } from '../../inspector/loader.svelte';
   import { actionFindings, allSubjects, subjectsFor } from './actionFindings';
@@ -30,7 +31,8 @@
   onMount(() =>
     OF_THE_SERVER.forEach(async (load) => {
       const more = await attempt(load(), noteProblem);
-      all = [...all, ...(more ?? [])];
+      // A static site cannot refuse its files, so what an exam closes is left out here too.
+      all = [...all, ...(more ?? []).filter(({ kind }) => !store.inExam || kind === 'exercise')];
       pending -= 1;
     }),
   );

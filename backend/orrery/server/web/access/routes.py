@@ -129,6 +129,7 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
             is_shared=guard.hosts.is_shared or bool(offered), addresses=tuple(offered), address_advice=localize(advice),
             student_id=person.student_id, needs_code=people.needs_code(person),
             has_listed_name=bool(people.listed_name(person)), check_refusal=localize(checks.refusal()),
+            is_in_exam=guard.locks.is_in_exam(person),
         )
 
     def addresses_for_others(request: Request, person: Person) -> tuple[list[JoinAddress], str]:

@@ -121,7 +121,8 @@ export class ClassLink implements Backend {
   }
 
   private async isWanted(): Promise<boolean> {
-    return !this.usesServer && (await person()).role !== 'presenter';
+    const known = this.usesServer ? null : await person();
+    return known !== null && known.role !== 'presenter' && !known.is_in_exam;
   }
 
   /** Null if the worker has failed or was stopped meanwhile: then the server takes the request. */
