@@ -262,6 +262,12 @@ def test_a_secret_of_the_wrong_shape_loses_its_values(lines: tuple[str, ...]) ->
         assert "misshapen" in text and "example.com/kept" in text
 
 
+def test_large_values_are_left_out() -> None:
+    person = booted(Person)
+    person.apply(secret("large", stringData={"hex": "a1" * 100_000, "padded": f"a: b{' ,' * 100_000}swordfish"}))
+    assert len(to_text(assert_left_out(person, "a1a1a1a1a1", "swordfish").document)) < 10_000
+
+
 def test_a_reference_to_a_secret_is_not_a_value() -> None:
     person = booted(Person)
     lines = ["kind: Gateway", "metadata: {name: a}", "refs:", "- kind: Secret", "  name: front-door", "  uid: abc-1234"]
@@ -318,9 +324,20 @@ def test_a_password_inside_a_value_is_left_out_where_it_stands_alone() -> None:
         "kubectl create secret generic b --from-literal=c.yaml='api_token: halibut'",
         "kubectl create secret generic c --from-literal=d='Host=a;Pwd=pilchard'",
         r"printf 'db:\n  password: anchovy\nuser: app\n' > c.yaml; kubectl create secret generic d --from-file=c.yaml",
-        "echo swordfish halibut pilchard anchovy webshop",
+        r"printf 'password: |\n  sardine\npasswords:\n- haddock\n' > d.yaml",
+        "kubectl create secret generic e --from-file=d.yaml",
+        "echo swordfish halibut pilchard anchovy sardine haddock webshop",
     )
-    assert "webshop" in to_text(assert_left_out(person, "swordfish", "halibut", "pilchard", "anchovy").document)
+    shared = assert_left_out(person, "swordfish", "halibut", "pilchard", "anchovy", "sardine", "haddock")
+    assert "webshop" in to_text(shared.document)
+
+
+@pytest.mark.parametrize("program", ["printf", "echo -e"])
+def test_a_printed_manifest_loses_its_values_and_comments(program: str) -> None:
+    person = booted(Person)
+    written = "\\n".join(manifest("a", "stringData:", "  a: swordfish # was halibut7", ""))
+    person.type(f"{program} '{written}' | kubectl apply -f -")
+    assert replayed(assert_left_out(person, "swordfish", "halibut"))["a"]["a"].startswith("redacted-")
 
 
 def test_drafts_comments_and_files_with_a_mistyped_name_lose_their_values() -> None:

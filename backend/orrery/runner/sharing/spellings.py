@@ -23,7 +23,7 @@ _NEAR, _FAR = 200, 5_000  # characters before a common value that are searched f
 _IGNORED = "\"'\\"
 _ESCAPE = re.compile(r"""\\++u([0-9a-fA-F]{4})|(?:\\++x|%)([0-9a-fA-F]{2})|\\++(?:[nrt]|([^\s"'])|)|[\s"']""")
 _BASE64 = re.compile(r"(?<!\\)[A-Za-z0-9+/]{8,}={0,2}")
-_PASSWORD = re.compile(r"(?i)pass(?:word|wd|phrase)?$|pwd?$")
+_PASSWORD = re.compile(r"(?i)pass(?:words?|wd|phrase)?$|pwd?$")
 _KEY_BEFORE = re.compile(r"""([-\w.]+)[\\"']*(=|:\s*(?:[|>]-?\s+)?|\s+)[\\"']*$""")
 _NAMED_BEFORE = re.compile(r"""(?:name|path)[\\"']*:[\s\\"']*([-\w./]+)[\s,\\"']+value[\\"']*:[\s\\"']*$""")
 _GIVEN_BEFORE = re.compile(r"""(?:\b(?:echo(?: -\w+)*|printf(?: ["']?%s(?:\\n)?["']?)?) +|<<< *)["']?$""")

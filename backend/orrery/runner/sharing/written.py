@@ -12,7 +12,14 @@ from textwrap import dedent
 
 from orrery.machinery.yaml import ParseError, parse_yaml
 from orrery.run.facts.objects.secret_values import SecretEntry, entries_of
-from orrery.runner.sharing.shell_words import WORD, pipelines_in, printed_words, substituted_arguments, unquoted
+from orrery.runner.sharing.shell_words import (
+    WORD,
+    TypedPipeline,
+    pipelines_in,
+    printed_words,
+    substituted_arguments,
+    unquoted,
+)
 from orrery.runner.sharing.spellings import text_in_base64
 from orrery.terminal.commands import COMMANDS
 from orrery.terminal.kubectl.absent import flags_of
@@ -44,10 +51,10 @@ _INPUT = re.compile(r"(?:/dev/stdin|/fd/0|(?<![^=])-)\W?$")
 _AFTER_LITERAL = re.compile(rf"(?<!\S)--(?:from-literal|docker-password)(?:=|{_GAP}){WORD}((?:{_GAP}(?!-){WORD})+)")
 _NAMED = re.compile(rf"{_GAP}(?:generic|docker-registry){_GAP}(?!-)")
 _PATCH = re.compile(rf"(?<!\S)(?:-p|--patch)(?:=|{_GAP})?({WORD})")
-_QUOTED_PAIR = re.compile(r"""([-\w.]+)"?\s*:\s*"((?:\\.|[^"\\])*)""")
+_QUOTED_PAIR = re.compile(r"""(?<![-\w.])([-\w.]++)"?\s*:\s*"((?:\\.|[^"\\])*)""")
 _INLINE = re.compile(r"""(?<![-\w.])([-\w.]+)(?:=|: )["']?([^\s"',;&}]+)""")
 _COMMENT = re.compile(r"(?<!\S)#(.*)")
-_AFTER_A_PASSWORD = re.compile(r"""(?i)(?:pass\w*|pwd?|secret|token|key)["']?\s*[:=]\s*["']?([^\s"']+)""")
+_AFTER_A_PASSWORD = re.compile(r"""(?i)(?:pass\w{0,20}|pwd?|secret|token|key)["']?\s*[:=]\s*["']?([^\s"']+)""")
 _LETTERS_AND_DIGITS = re.compile(r"""(?<![^\s"'=:(])(?=\w*\d)(?=\w*[A-Za-z])\w{6,}[^\s"'),]*""")
 _PROGRAMS = frozenset((*COMMANDS, *BUILTINS, *TOOLBOX.table, "k", "do", "done", "then", "else", "fi", "esac", "}", ")"))
 _EXPANSION = re.compile(r"\$\(|`|\$\{?([A-Za-z_]\w*)")
@@ -59,7 +66,7 @@ _DATA = re.compile(
     r"""(?m)^(?P<indent>[ \t]*)(?P<field>data|stringData):\s*?\n(?P<block>(?:(?P=indent)[ \t].*\n?|[ \t]*\n)+)|"""
     r"""\b(?P<inline>data|stringData)["']?:\s*(?P<flow>\{(?:"(?:\\.|[^"\\])*"|[^{}"])*\})"""
 )
-_PAIR = re.compile(r"""(?m)^[ \t]*(?:export +)?["']?([-\w.]+)["']?[ \t]*[:=][ \t]*["']?(\S.*?)["',;]*[ \t\r]*$""")
+_PAIR = re.compile(r"""(?m)^[ \t]*(?:export +)?["']?([-\w.]+)["']?[ \t]*[:=][ \t]*["']?(\S.*)""")
 
 
 def written_in(text: str) -> Iterator[SecretEntry]:
@@ -67,7 +74,9 @@ def written_in(text: str) -> Iterator[SecretEntry]:
     if not any(word in text for word in ("--from-literal", "--docker-", "secret", "Secret", "stringData")):
         return
     assigned = [*assignments_in(text)]
-    entries = dict.fromkeys((*_in_options(text), *_in_commands(text), *_in_sources(text), *_in_manifests(text)))
+    printed = (each for pipeline in pipelines_in(text) if "\\n" in pipeline.text for each in _printed_by(pipeline))
+    manifests = (entry for each in (text, *printed) for entry in _in_manifests(each))
+    entries = dict.fromkeys((*_in_options(text), *_in_commands(text), *_in_sources(text), *manifests))
     for _ in range(MOST_STEPS):
         sources: list[SecretEntry] = []
         for key, value in entries:
@@ -95,12 +104,14 @@ def assignments_in(text: str) -> Iterator[SecretEntry]:
 
 def pairs_in(text: str) -> list[SecretEntry]:
     """Returns the lines of the form `KEY=VALUE` or `KEY: VALUE`."""
-    return [SecretEntry(*each) for each in _PAIR.findall(text)]
+    return [SecretEntry(key, value[0] + value[1:].rstrip().rstrip("\"',;")) for key, value in _PAIR.findall(text)]
 
 
 def settings_in(text: str) -> list[SecretEntry]:
-    """Returns the settings in a file or a connection string, whether they have a line each or share one."""
-    return [*pairs_in(text), *(SecretEntry(*each) for form in (_QUOTED_PAIR, _INLINE) for each in form.findall(text))]
+    """Returns the settings in YAML, JSON, another file or a connection string."""
+    inline = (SecretEntry(*each) for form in (_QUOTED_PAIR, _INLINE) for each in form.findall(text))
+    document = _parsed(text)
+    return [*pairs_in(text), *inline, *entries_of({"stringData": document if isinstance(document, Mapping) else None})]
 
 
 def _in_options(text: str) -> Iterator[SecretEntry]:
@@ -150,9 +161,12 @@ def _in_sources(text: str) -> Iterator[SecretEntry]:
         options = [option for name in pipeline.files for option in _options_for(name, named)]
         if command := _COMMAND.search(pipeline.text):
             options += (option for option, word in _FILE_OPTION.findall(command["rest"]) if _INPUT.search(word))
-        printed = (word.replace("\\n", "\n") for word in printed_words(pipeline.text))
-        for content in (*printed, pipeline.document):
+        for content in (*_printed_by(pipeline), pipeline.document):
             yield from _in_file(content, options)
+
+
+def _printed_by(pipeline: TypedPipeline) -> list[str]:
+    return [word.replace("\\n", "\n") for word in printed_words(pipeline.text)]
 
 
 def _files_named_in(text: str) -> dict[str, str]:
