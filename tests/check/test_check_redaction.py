@@ -264,9 +264,9 @@ def test_a_script_that_fails_on_a_placeholder_keeps_its_findings():
 
 def test_only_the_part_of_a_word_stays_that_a_script_searches_for():
     text = 'echo $MODE $OTHER | grep -q prod && sleep 10; grep -q Zq81token /a; case $A in blue|mauve*) exit;; esac'
-    container = script(text, MODE="prodigalson", OTHER="Zq7prod9x", A="mauveish", UNUSED="reproduce")
+    container = script(text, MODE="prodigalson", OTHER="Zq7prod9x", A="Mauveish", UNUSED="reproduce")
     kept = str(Redactor([obj := workload("a", container=container)]).redacted(obj))
-    assert all(each in kept for each in ("grep -q prod ", "'prodplaceholder", "blue|mauve*", "'mauveplaceholder"))
+    assert all(each in kept for each in ("grep -q prod ", "'prodplaceholder", "blue|mauve*", "'Mauveplaceholder"))
     assert not any(each in kept for each in ("igalson", "Zq7", "9x", "Zq81token", "reproduce"))
 
 

@@ -19,7 +19,7 @@ from orrery.run.trials.layout import ClusterLayout
 
 _MARK = {"name": STAND_IN_VARIABLE, "value": "true"}
 _PASSES = {"command": ["true"]}
-_ONLY_LOGGED = re.compile(r"""\becho (?:[^|>;&`()\\]|>&2)*+(?=[;&]|\\n)""")  # in the text of a Python list
+_ONLY_LOGGED = re.compile(r"""\becho (?:[^|>;&`()\\]|>&2){0,500}+(?=[;&]|\\n)""")  # in the text of a Python list
 
 
 def with_more_stand_ins(application: OwnApplication, layout: ClusterLayout) -> OwnApplication | None:

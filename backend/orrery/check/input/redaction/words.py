@@ -16,7 +16,7 @@ _PIECE = re.compile(
 )
 _SHORT_OPTIONS = re.compile(r"[A-Za-z]{1,5}|[A-Za-z]{1,3}\d{1,5}")
 _SMALL = re.compile(r"[A-Za-z](?:-[A-Za-z\d])?|\d{1,5}(?:-\d{1,2}|(?i:[kmgt]i?b?|[mun]?s|[bdhw]|e\d))?")
-_PLAIN = re.compile(r"[-a-z_]+|[-A-Z_]+")
+_PLAIN = re.compile(r"[A-Z]?[-a-z_]+|[-A-Z_]+")
 _BASE64 = re.compile(r"[A-Za-z0-9+/]{6,}={0,2}")
 _ORDINAL = re.compile(r"-\d{1,3}$")
 _SUBSTITUTE = re.compile(rf"{NUMBERED.pattern}|(?<!\d)10\d{{4,}}")
@@ -93,7 +93,7 @@ class WordFilter:
 
     def _around_searched(self, word: str) -> str:
         """Replaces a word, except for the part that a script searches for. Random text would contain one by chance, so
-        this applies only to words of letters in one case."""
+        this applies only to plain words, without digits or mixed case."""
         is_plain = _PLAIN.fullmatch(word) is not None
         parts = sorted((-len(each), each) for each in self.searched if is_plain and each.lower() in word.lower())
         if not parts:
