@@ -23,8 +23,12 @@ def test_explain_counts_as_a_hint_and_an_exam_closes_it(stage: Stage) -> None:
     try:
         stage.part("exam-end").wait_for()
         stage.page.keyboard.press("Control+k")
-        stage.page.keyboard.type("Machines")
-        stage.expect(lambda: stage.part("finder").locator("[aria-expanded=false]").count(), "no closed view is offered")
+        stage.part("finder").get_by_role("combobox").fill("Roll back")
+        stage.expect(lambda: "Roll back a bad release" in stage.shown("finder"), "the exam's tasks are offered")
+        for closed in ("Machines", "Make this Pod run"):
+            stage.part("finder").get_by_role("combobox").fill(closed)
+            stage.time.settle()
+            assert closed not in " ".join(stage.part("finder").get_by_role("option").all_inner_texts())
         stage.page.keyboard.press("Escape")
         for place in ("explain", "course", "exercise/pending-pods"):
             go(place)

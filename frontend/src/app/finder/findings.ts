@@ -7,7 +7,7 @@ import { type Choice, choiceOf, route, VIEWS } from '../../state/route.svelte';
 import { dialogs } from '../../state/dialogs.svelte';
 import { store } from '../../state/store.svelte';
 import { inBoth, localize, t, type TextKey } from '../../text/index.svelte';
-import type { DisplayText } from '../../wire';
+import type { DisplayText, ExerciseCard } from '../../wire';
 import { playScene } from '../../teaching/scenes/playing';
 import { sceneSearch } from '../../teaching/scenes/search.svelte';
 import { nameOf } from '../../actions/menus/groups';
@@ -39,6 +39,12 @@ export function ofTheMachines(): Finding[] {
   return [...hosts, ...components].map(({ choice, icon }) => finding('object', icon, nameOf(choice), () => route.set({ view: route.cluster, choice }), '', String(choice.id)));
 }
 
+/** During an exam, only its tasks can be opened. */
+async function openExercises(): Promise<ExerciseCard[]> {
+  const { exams, exercises } = await api.exercises();
+  return store.inExam ? exams.flatMap((exam) => (exam.left_s ? exam.exercises : [])) : exercises;
+}
+
 /** What only the server knows; each list arrives by itself. */
 export const OF_THE_SERVER: readonly (() => Promise<Finding[]>)[] = [
   async () =>
@@ -46,7 +52,7 @@ export const OF_THE_SERVER: readonly (() => Promise<Finding[]>)[] = [
       finding('scene', 'scenes', title, () => (access.may('faults') ? playScene(id, localize(title), false) : sceneSearch.show(title)), chapter_title, text, id),
     ),
   async () =>
-    (await api.exercises()).exercises.map(({ id, title, topic }) =>
+    (await openExercises()).map(({ id, title, topic }) =>
       finding('exercise', 'exercises', title, () => route.set({ view: 'exercise', part: id, choice: null }), inBoth(`exercise.topic.${topic}`), id),
     ),
   async () =>
