@@ -16,7 +16,6 @@
   import type { LessonView, RunLink } from '../wire';
   import { attempt } from '../actions/actions';
   import { open as openRun } from '../actions/branches';
-  import SharedSecrets from './SharedSecrets.svelte';
   import { codeIn, linkOf } from './sharing';
 
   let { open = $bindable() }: { open: boolean } = $props();
@@ -94,7 +93,7 @@
         <dd class="mono" data-testid="share-digest">{link.digest}</dd>
       {/if}
     </Facts>
-    {#if link.secret_values}<SharedSecrets count={link.secret_values} firstNs={link.first_secret_ns} bind:includes />{/if}
+    {#if link.secret_values}{#await import('./SharedSecrets.svelte') then { default: SharedSecrets }}<SharedSecrets count={link.secret_values} firstNs={link.first_secret_ns} bind:includes />{/await}{/if}
     <div class="toolbar">
       {#if link.code}
         <input class="mono grow" readonly value={isStale ? '' : linkOf(location, link.code)} aria-label={t('share.link')} data-testid="share-link" onfocus={(event) => event.currentTarget.select()} />
@@ -105,7 +104,7 @@
       <a class="button" href={currentBranch.path(`/api/run/file${includes ? '?secrets=include' : ''}`)} download onclick={saveLinked} data-testid="share-file">{t('share.file')}</a>
     </div>
     <div class="toolbar">
-      <p class="muted leading-wide grow">{t(needsBranch ? 'sharing.needsBranch' : 'saved.hint')}</p>
+      <p class="muted leading-wide grow">{t(needsBranch ? 'share.needsBranch' : 'saved.hint')}</p>
       <button class="button" disabled={needsBranch} data-testid="share-page" onclick={() => saveAsPage(link!)}><Icon name="save" size={1.1} />{t('saved.save')}</button>
       {#if teaching.playing}<button class="button" data-need="present" data-testid="share-lesson" onclick={() => saveAsPage(link!, teaching.playing?.lesson)}>{t('saved.wholeLesson')}</button>{/if}
     </div>

@@ -6,6 +6,7 @@
   import { currentBranch } from '../state/currentBranch.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
+  import '../text/later';
   import type { SharedOutcome } from '../wire';
 
   let { count, firstNs, includes = $bindable() }: { count: number; firstNs: number; includes: boolean } = $props();

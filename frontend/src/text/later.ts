@@ -11,6 +11,7 @@ import { legacy } from './en/legacy';
 import { objects } from './en/objects';
 import { rights } from './en/rights';
 import { sequence } from './en/sequence';
+import { sharing } from './en/sharing';
 import { subject } from './en/subject';
 import { workloads } from './en/workloads';
 import { ko } from './ko';
@@ -25,6 +26,7 @@ import { legacy as legacyInKorean } from './ko/legacy';
 import { objects as objectsInKorean } from './ko/objects';
 import { rights as rightsInKorean } from './ko/rights';
 import { sequence as sequenceInKorean } from './ko/sequence';
+import { sharing as sharingInKorean } from './ko/sharing';
 import { subject as subjectInKorean } from './ko/subject';
 import { workloads as workloadsInKorean } from './ko/workloads';
 
@@ -40,6 +42,7 @@ const english = {
   ...objects,
   ...rights,
   ...sequence,
+  ...sharing,
   ...subject,
   ...workloads,
 };
@@ -55,6 +58,7 @@ const korean: Record<keyof typeof english, string> = {
   ...objectsInKorean,
   ...rightsInKorean,
   ...sequenceInKorean,
+  ...sharingInKorean,
   ...subjectInKorean,
   ...workloadsInKorean,
 };

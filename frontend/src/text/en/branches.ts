@@ -90,6 +90,7 @@ export const branches = {
   'runs.clients':
     'A real client, such as kubectl, used the main branch in the last few minutes. That client will be connected to the new run.',
 
+  'share.needsBranch': 'To save this run as an HTML file, choose “Make my own branch” first.',
   'share.title': 'Share this run',
   'share.hint':
     'A run is fully defined by its seed, its cluster and a timed list of actions. It plays out exactly the same way wherever you open it.',

@@ -31,7 +31,7 @@ import { scenes } from './scenes';
 import { scheduling } from './scheduling';
 import type { sequence } from './sequence';
 import { services } from './services';
-import { sharing } from './sharing';
+import type { sharing } from './sharing';
 import { shell } from './shell';
 import { stage } from './stage';
 import { stories } from './stories';
@@ -59,7 +59,6 @@ export const en = {
   ...scenes,
   ...scheduling,
   ...services,
-  ...sharing,
   ...shell,
   ...stage,
   ...stories,
@@ -69,4 +68,4 @@ export const en = {
 } as const;
 
 /** With those of `../later.ts`. */
-export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof classPanel & typeof clip & typeof events & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights & typeof subject & typeof sequence & typeof workloads);
+export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof classPanel & typeof clip & typeof events & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights & typeof subject & typeof sequence & typeof sharing & typeof workloads);

@@ -8,5 +8,4 @@ export const sharing = {
   'sharing.same': 'In a replay, the run had the same outcome.',
   'sharing.changed': 'This changes the outcome: in a replay, some Pods, objects or commands ended differently.',
   'sharing.unknown': 'The replay did not finish, so it is not known whether this changes the outcome.',
-  'sharing.needsBranch': 'To save this run as an HTML file, choose “Make my own branch” first.',
 };

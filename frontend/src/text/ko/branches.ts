@@ -81,6 +81,7 @@ export const branches = {
   'runs.full': '{used} 사용 중으로 한도({most})를 넘었습니다. 공간을 확보하려면 필요 없는 실행을 삭제하세요.',
   'runs.clients': 'kubectl 같은 실제 클라이언트가 조금 전까지 main 브랜치를 썼습니다. 이제 새 실행에 연결됩니다.',
 
+  'share.needsBranch': '이 실행을 HTML 파일로 저장하려면 먼저 ‘내 브랜치 만들기’를 누르세요.',
   'share.title': '이 실행 공유',
   'share.hint': '실행은 시드, 클러스터, 그리고 언제 무엇을 했는지로 정해집니다. 어디서 열어도 똑같이 재현됩니다.',
   'share.link': '링크',

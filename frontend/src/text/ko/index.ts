@@ -19,7 +19,6 @@ import { saved } from './saved';
 import { scenes } from './scenes';
 import { scheduling } from './scheduling';
 import { services } from './services';
-import { sharing } from './sharing';
 import { shell } from './shell';
 import { stage } from './stage';
 import { stories } from './stories';
@@ -47,7 +46,6 @@ export const ko: Record<keyof typeof en, string> = {
   ...scenes,
   ...scheduling,
   ...services,
-  ...sharing,
   ...shell,
   ...stage,
   ...stories,

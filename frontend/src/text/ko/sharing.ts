@@ -6,5 +6,4 @@ export const sharing = {
   'sharing.same': '다시 실행해 보니 결과는 같습니다.',
   'sharing.changed': '결과가 달라집니다. 다시 실행해 보니 일부 Pod, 오브젝트 또는 명령의 결과가 다릅니다.',
   'sharing.unknown': '다시 실행을 끝내지 못해 결과가 달라지는지 알 수 없습니다.',
-  'sharing.needsBranch': '이 실행을 HTML 파일로 저장하려면 먼저 ‘내 브랜치 만들기’를 누르세요.',
 };
