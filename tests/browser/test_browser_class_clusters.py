@@ -107,7 +107,7 @@ def test_a_cluster_in_the_browser_is_closed_during_an_exam(chromium, server):
     student.part("exam-end").wait_for()
     student.page.goto(practice)
     student.expect(lambda: "own-" not in student.page.url and student.part("closed-view").count())
-    assert not student.part("branches").count(), "it could be opened there without a connection"
+    student.keeps(lambda: not student.part("branches").count(), "no menu can open it without a connection")
 
 
 def test_a_run_link_is_not_replayed_in_the_browser_during_an_exam(chromium, server, presenter):

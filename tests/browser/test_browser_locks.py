@@ -28,7 +28,8 @@ def test_explain_counts_as_a_hint_and_an_exam_closes_it(stage: Stage) -> None:
         for closed in ("Machines", "Make this Pod run"):
             stage.part("finder").get_by_role("combobox").fill(closed)
             stage.time.settle()
-            assert closed not in " ".join(stage.part("finder").get_by_role("option").all_inner_texts())
+            offered = stage.part("finder").get_by_role("option", name=closed)
+            stage.keeps(lambda offered=offered: not offered.count(), f"{closed} is not offered")
         stage.page.keyboard.press("Escape")
         for place in ("explain", "course", "exercise/pending-pods"):
             go(place)
