@@ -90,6 +90,24 @@ def test_a_run_names_its_etcd_members_before_it_says_that_it_is_open(tmp_path: P
     assert [message[-1][2] for message in before if "state" in message] == [[["cp-1", True]]]
 
 
+def test_the_server_learns_of_an_instant_before_a_page_or_a_program_does(tmp_path: Path) -> None:
+    folder = RunFolder(tmp_path / "run")
+    folder.create(new_run(7, parse(SMALL), 0))
+    pipe: Any = SlowPipe(folder)
+    pipe.call(2, "http", {"method": "POST", "path": "/clock", "query": "", "body": b'{"virtual_s":1}'})
+    sent = []
+    pipe.send = sent.append
+    process = RunProcess(is_alone=False)
+    process.connect(pipe)
+    process.take_turn(pipe.receive(0))
+    process.take_turn(pipe.receive(0))
+    process.end()
+    messages = list(Messages().feed(b"".join(sent)))
+    answer = next(at for at, (kind, number, *_) in enumerate(messages) if (kind, number) == (Kind.END, 2))
+    told_ns = [message[-1][0] for message in messages[:answer] if "state" in message]
+    assert told_ns[-1] >= told_ns[0] + SECOND
+
+
 @pytest.mark.parametrize("step", ["inputs", "end_first_recording"])
 def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback_and_leaves_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture, step: str

@@ -136,6 +136,7 @@ class PlayingRun:
 
     def _tell_batch(self, batch: SentBatch) -> None:
         self._tell_allowed()  # the server must know of an aid before a page does
+        self.tell_state()  # and of an instant, or it would refuse a branch from there
         self._tell("batch", batch)
 
     def _tell_allowed(self) -> None:
