@@ -10,7 +10,7 @@ from pathlib import Path
 
 import httpx
 import pytest
-from live_server import ROOT, SMALL_CLUSTER, LiveServer
+from live_server import AS_USERS_DO, ROOT, SMALL_CLUSTER, LiveServer
 from waiting import HANG_S
 
 from orrery.cli.players import worker_pool
@@ -40,7 +40,7 @@ def orrery(*arguments, **variables):
 
 @pytest.mark.integration
 def test_serve_and_its_check_tab(uploads, tmp_path):
-    with closing(LiveServer(tmp_path, SMALL_CLUSTER)) as server:
+    with closing(LiveServer(tmp_path, SMALL_CLUSTER, program=AS_USERS_DO)) as server:
         assert server.get("/api/branches")[1][0]["state"] == "ready"
         files = [{"name": "a.yaml", "text": "a: [", "is_found": False}]
         checked = httpx.post(f"{server.address}/api/check", json={"name": "a", "files": files}, timeout=HANG_S)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 import websockets
-from live_server import SMALL_CLUSTER, LiveServer
+from live_server import AS_USERS_DO, SMALL_CLUSTER, LiveServer
 from waiting import HANG_S
 
 pytestmark = pytest.mark.integration
@@ -22,7 +22,7 @@ WITHOUT_ITS_BODY = (
 
 
 def test_it_exits_while_pages_terminals_watches_and_requests_are_open(tmp_path: Path) -> None:
-    server = LiveServer(tmp_path, SMALL_CLUSTER)
+    server = LiveServer(tmp_path, SMALL_CLUSTER, program=AS_USERS_DO)
     token = (tmp_path / "state" / "token").read_text().strip()
     tls = ssl.create_default_context()
     tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE

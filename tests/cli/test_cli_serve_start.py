@@ -12,7 +12,7 @@ from pathlib import Path
 from urllib.request import urlopen
 
 import pytest
-from live_server import SMALL_CLUSTER, LiveServer
+from live_server import AS_USERS_DO, SMALL_CLUSTER, LiveServer
 from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
@@ -76,7 +76,7 @@ def test_the_page_answers_when_the_browser_is_opened(tmp_path, monkeypatch):
     browser.chmod(0o755)
     monkeypatch.setenv("BROWSER", str(browser))
     monkeypatch.setenv("DISPLAY", ":0")
-    with closing(LiveServer(tmp_path, "--no-data", "--open", SMALL_CLUSTER)) as server:
+    with closing(LiveServer(tmp_path, "--no-data", "--open", SMALL_CLUSTER, program=AS_USERS_DO)) as server:
         until(lambda: log.exists() and log.read_text(), "the browser has its answer")
     assert log.read_text() == f"{server.address} 200\n"
 

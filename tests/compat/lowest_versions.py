@@ -17,7 +17,7 @@ import every_input
 import grpc
 import yaml
 from aetcd import rpc
-from live_server import LiveServer
+from live_server import AS_USERS_DO, LiveServer
 from waiting import HANG_S
 from websockets.sync.client import connect
 
@@ -57,7 +57,10 @@ def main(locked_python: str) -> None:
     etcd_port = free_port()
     etcd_ports = f"{etcd_port},{free_port()},{free_port()}"
     options = ("--etcd-ports", etcd_ports, "--public-url", "https://class.example")
-    with tempfile.TemporaryDirectory() as folder, closing(LiveServer(Path(folder), *options)) as server:
+    with (
+        tempfile.TemporaryDirectory() as folder,
+        closing(LiveServer(Path(folder), *options, program=AS_USERS_DO)) as server,
+    ):
         use_page(server)
         use_kubernetes(server)
         use_etcd(etcd_port)

@@ -12,8 +12,8 @@ from waiting import until
 CLASS = ("--class", "--host", "127.0.0.1")
 
 
-def start(folder: Path, *arguments: str, earlier: LiveServer | None = None) -> LiveServer:
-    return LiveServer(folder, *CLASS, *arguments, earlier=earlier)
+def start(folder: Path, *arguments: str, **options: Any) -> LiveServer:
+    return LiveServer(folder, *CLASS, *arguments, **options)
 
 
 def secret_of(server: LiveServer) -> str:

@@ -8,11 +8,13 @@ import subprocess
 import sys
 import urllib.request
 from abc import ABC, abstractmethod
+from collections.abc import Sequence
 from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from forked_server import ForkedServer
 from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
@@ -20,6 +22,9 @@ from orrery.bench.ports import free_port
 ROOT = Path(__file__).parents[2]
 SMALL_CLUSTER = f"--config={Path(__file__).with_name('small-cluster.yaml')}"  # boots and idles with less CPU time
 MOST_AT_ONCE_S = 10  # of virtual time, in one request
+AS_USERS_DO = ("-m", "orrery.cli")
+BOOTS_ONCE = (str(Path(__file__).with_name("booted_server.py")),)
+USUAL = () if sys.platform == "linux" else AS_USERS_DO  # forks are safe only on Linux
 
 
 class PageApi(ABC):
@@ -69,9 +74,11 @@ class PageApi(ABC):
 
 class LiveServer(PageApi):
     """`orrery serve` on free ports, with its own state folder. `earlier`: a server that has ended, whose ports and
-    folder it gets."""
+    folder it gets. `program`: what a new Python runs, such as AS_USERS_DO. Without one it is a `ForkedServer`."""
 
-    def __init__(self, folder: Path, *arguments: str, earlier: LiveServer | None = None) -> None:
+    def __init__(
+        self, folder: Path, *arguments: str, earlier: LiveServer | None = None, program: Sequence[str] = USUAL
+    ) -> None:
         self.port = earlier.port if earlier is not None else free_port()
         self.kube_port = earlier.kube_port if earlier is not None else free_port()
         self.address = f"http://127.0.0.1:{self.port}"
@@ -81,12 +88,14 @@ class LiveServer(PageApi):
             "XDG_DATA_HOME": str(folder / "data"),
             "PYTHONUNBUFFERED": "1",
         }
+        line = [
+            "serve", "--seed", "7", "--port", str(self.port), "--kube-port", str(self.kube_port), "--etcd-ports", "off",
+            "--checkpoint-memory", "300Mi", *arguments,
+        ]
         with self.log.open("wb") as log:
             self.process = subprocess.Popen(
-                [sys.executable, "-m", "orrery.cli", "serve", "--seed", "7", "--port", str(self.port), "--kube-port",
-                 str(self.kube_port), "--etcd-ports", "off", "--checkpoint-memory", "300Mi", *arguments],
-                env=self._environment, stdout=log, stderr=subprocess.STDOUT,
-            )
+                [sys.executable, *program, *line], env=self._environment, stdout=log, stderr=subprocess.STDOUT
+            ) if program else ForkedServer(line, self._environment, log)
         self.folder = folder
         self._wait()
 
@@ -111,7 +120,7 @@ class LiveServer(PageApi):
 
     def cli(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            [sys.executable, "-m", "orrery.cli", *arguments], env=self._environment, capture_output=True, text=True,
+            [sys.executable, *AS_USERS_DO, *arguments], env=self._environment, capture_output=True, text=True,
             timeout=HANG_S, check=False,
         )
 

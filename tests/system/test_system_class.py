@@ -12,7 +12,7 @@ import psutil
 import pytest
 import yaml
 from http_clients import http_client
-from live_server import SMALL_CLUSTER
+from live_server import AS_USERS_DO, SMALL_CLUSTER
 from waiting import HANG_S, until
 
 import classroom
@@ -33,7 +33,7 @@ def save_as_powershell_does(path, text):
 
 
 def start_class(folder, *arguments):
-    return classroom.start(folder, SMALL_CLUSTER, "--lesson", LESSON, *arguments)
+    return classroom.start(folder, SMALL_CLUSTER, "--lesson", LESSON, *arguments, program=AS_USERS_DO)
 
 
 def post(member, path, **body):
