@@ -16,7 +16,7 @@ TICK_MS = 100
 FRAME_MS = 300  # a page at rest draws at least one frame in this time
 START_NS = 10_000_000_000  # where a test's run begins: the default cluster has booted, and its DNS is ready
 
-# About 20 a second: without a graphics processor, drawing takes almost half of a test's CPU time.
+# About 12 a second: without a graphics processor, drawing takes almost half of a test's CPU time.
 FEWER_FRAMES = """{
 const [request, due] = [requestAnimationFrame, new Map()];
 let [count, lastMs, isAsked] = [0, 0, false];
@@ -29,7 +29,7 @@ function draw(nowMs) {
 }
 window.requestAnimationFrame = (callback) => {
   if (!isAsked && window.allFrames) request(draw);
-  else if (!isAsked) setTimeout(() => request(draw), lastMs + 40 - performance.now());
+  else if (!isAsked) setTimeout(() => request(draw), lastMs + 70 - performance.now());
   isAsked = true;
   due.set(++count, callback);
   return count;

@@ -34,10 +34,11 @@ def link_of(stage: Stage) -> bytes:
 
 
 def test_the_link_and_the_html_file_have_a_secret_only_if_it_is_included(stage: Stage, tmp_path: Path) -> None:
-    stage.open()
-    stage.server.real_time(5)
+    stage.server.real_time()
     assert stage.server.post("/api/apply", {"text": SECRET})[0] == 200
-    stage.pause()
+    stage.control(action="pause")  # each second of the run makes its file take longer to save
+    stage.page.goto(f"{stage.server.address}/?lang=en#/stage")
+    stage.show_pause()
     stage.part("share").click()
     stage.expect(lambda: re.match("1 Secret value is left out.*same outcome", stage.text("share-secrets").strip()))
     assert b"redacted-1" in link_of(stage) and b"swordfish" not in link_of(stage)

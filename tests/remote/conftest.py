@@ -8,9 +8,9 @@ import pytest
 from local_ray import LocalRay
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def cluster() -> Iterator[str]:
-    """Its address."""
+    """Its address. It ends with this folder's tests, because it takes CPU time even when it is idle."""
     ray = LocalRay()
     yield ray.address
     ray.close()

@@ -13,7 +13,7 @@ import pytest
 
 from orrery.machinery.workloads import pod_specs
 
-MOST_KEPT = 4  # booted clusters, of about 60 MB each
+MOST_KEPT = 10  # booted clusters, of about 60 MB each
 
 _kept: dict[Hashable, Any] = {}
 _place = ""  # "test" while a test's function runs here, "fork" while it runs in a fork
