@@ -104,8 +104,15 @@ def test_a_mark_on_the_whole_test_cannot_cancel_its_sample(run_tests):
     assert result.ret == pytest.ExitCode.INTERRUPTED and "cancels its sample" in result.stdout.str()
 
 
-def test_every_test_is_in_exactly_one_share(run_tests):
-    text = "@pytest.mark.parametrize('a', range(10))\ndef test_a(a): pass\ndef test_b(): pass"
+def test_a_share_leaves_out_only_long_tests(run_tests):
+    text = f"@pytest.mark.long\n@pytest.mark.parametrize('a', range({SHARES}))\ndef test_a(a): pass\ndef test_b(): pass"
+    for share in (1, 2):
+        run_tests(text, f"--share={share}").assert_outcomes(passed=2, deselected=SHARES - 1)
+
+
+def test_every_long_test_is_in_exactly_one_share(run_tests):
+    text = "@pytest.mark.parametrize('a', range(10))\ndef test_a(a): pass\ndef test_b(): pass\n"
+    text += "pytestmark = pytest.mark.long"
     passed = []
     for share in range(7, 7 + SHARES):
         passed += re.findall(r"(test_[ab]\S*) PASSED", run_tests(text, f"--share={share}", "-v").stdout.str())

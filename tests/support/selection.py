@@ -17,7 +17,7 @@ SHARES = 60
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--share", type=int, help=f"only one of {SHARES} shares; after the last, the numbers wrap around")
+    parser.addoption("--share", type=int, help=f"only one of the {SHARES} shares of the long tests; numbers wrap")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -67,10 +67,11 @@ def shares_of(ids: Iterable[str]) -> list[int]:
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     if (wanted := config.getoption("--share")) is not None:
-        shares = shares_of(item.nodeid for item in items)
-        dealt = list(zip(items, shares, strict=True))
-        config.hook.pytest_deselected(items=[item for item, share in dealt if share != wanted % SHARES])
-        items[:] = [item for item, share in dealt if share == wanted % SHARES]
+        long = [item for item in items if item.get_closest_marker("long")]
+        dealt = zip(long, shares_of(item.nodeid for item in long), strict=True)
+        left_out = dict.fromkeys(item for item, share in dealt if share != wanted % SHARES)
+        config.hook.pytest_deselected(items=[*left_out])
+        items[:] = [item for item in items if item not in left_out]
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
