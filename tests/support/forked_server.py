@@ -17,7 +17,7 @@ from functools import cache
 from pathlib import Path
 from types import SimpleNamespace
 
-SMALL_CLUSTER = Path(__file__).with_name("small-cluster.yaml")
+SMALL_CLUSTER_FILE = Path(__file__).with_name("small-cluster.yaml")
 
 
 class ForkedServer:
@@ -79,7 +79,7 @@ def _serve_requests():
     from orrery.cluster import parse
     from orrery.run.simulation import Simulation
 
-    _booted = Simulation(0, parse(SMALL_CLUSTER.read_text()))  # loads what every first boot would load
+    _booted = Simulation(0, parse(SMALL_CLUSTER_FILE.read_text()))  # loads what every first boot would load
     gc.freeze()
     gc.enable()
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)

@@ -14,13 +14,13 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from forked_server import ForkedServer
+from forked_server import SMALL_CLUSTER_FILE, ForkedServer
 from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
 
 ROOT = Path(__file__).parents[2]
-SMALL_CLUSTER = f"--config={Path(__file__).with_name('small-cluster.yaml')}"  # boots and idles with less CPU time
+SMALL_CLUSTER = f"--config={SMALL_CLUSTER_FILE}"  # boots and idles with less CPU time
 MOST_AT_ONCE_S = 10  # of virtual time, in one request
 AS_USERS_DO = ("-m", "orrery.cli")
 BOOTS_ONCE = (str(Path(__file__).with_name("booted_server.py")),)
