@@ -275,6 +275,7 @@ class Trace:
 
     def digest(self) -> str:
         """The SHA-256 of the trace so far, in hex: of its lines, with null for each sentence."""
+        assert self.hashing, "this trace keeps no digest"
         self._fold()
         return self._hash.copy().hexdigest()
 

@@ -31,15 +31,17 @@ CLIENT = "client/kubectl"
 
 class Simulation:
     """A pure function of seed, configuration, epoch and actions. Boots at once. `on_line` gets every line of the
-    trace. `placements`: those to restore in a replay."""
+    trace. `placements`: those to restore in a replay. Without a digest it is a fifth faster, but cannot be saved."""
 
     def __init__(
         self, seed: int, config: ClusterConfig, *, epoch_s: int = DEFAULT_EPOCH_S,
         on_line: Callable[[bytes], object] | None = None, placements: RunPlacements | None = None,
+        has_digest: bool = True,
     ) -> None:
         self.seed = seed
         self.config = config
         self.kernel = Kernel(seed, epoch_s=epoch_s)
+        self.kernel.trace.hashing = has_digest
         if placements is not None:
             self.kernel.choices.restore(placements.restored, placements.restored_until_ns)
         if on_line is not None:

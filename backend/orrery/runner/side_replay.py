@@ -27,9 +27,9 @@ class SideReplay:
 
 def _after_replay(text: str, work: DueWork) -> str:
     document = RunDocument.model_validate_json(text)
-    run = ExerciseRun(
-        Simulation(document.seed, document.cluster(), epoch_s=document.epoch_s, placements=document.to_restore())
-    )
+    run = ExerciseRun(Simulation(
+        document.seed, document.cluster(), epoch_s=document.epoch_s, placements=document.to_restore(), has_digest=False
+    ))
     run.kernel.inbox.replay(document.taken(), until_ns=document.until_ns, until_steps=document.until_steps)
     run.kernel.now_ns = document.until_ns
     return work(run)

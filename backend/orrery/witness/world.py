@@ -37,8 +37,7 @@ class WitnessedRun:
 
     def __init__(self, seed: int, members: int, *, has_witness: bool = True) -> None:
         cluster = f"{{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: {members}, workers: {WORKERS}}}"
-        self.run = run = Simulation(seed, parse(cluster))
-        run.kernel.trace.hashing = False
+        self.run = run = Simulation(seed, parse(cluster), has_digest=False)
         self.application = application_of(seed)
         self.witness = Witness(run, self.application) if has_witness else None
         self.reasons = ReasonWitness(run)

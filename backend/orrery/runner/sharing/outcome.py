@@ -37,9 +37,10 @@ def verdict_of(original: str, shared: str, plugins: Iterable[tuple[str, str]] = 
 
 
 def _replay(document: RunDocument, outcomes: list[Outcome]) -> Iterator[int]:
-    run = Simulation(document.seed, document.cluster(), epoch_s=document.epoch_s, placements=document.to_restore())
+    run = Simulation(
+        document.seed, document.cluster(), epoch_s=document.epoch_s, placements=document.to_restore(), has_digest=False
+    )
     ExerciseRun(run)
-    run.kernel.trace.hashing = False
     statuses: list[int | None] = []
 
     def follow(command: TypedCommand) -> None:

@@ -63,7 +63,7 @@ def play_ways(exercise: Exercise, seed: int, only: str = "") -> PlayedWays:
     """Tries all in `ways_of` whose place begins with `only`. Of a chapter, any `only` plays just the solutions."""
     names = RunNames()
     try:
-        run = ExerciseRun(Simulation(seed, cluster_of(exercise.start.cluster)))
+        run = ExerciseRun(Simulation(seed, cluster_of(exercise.start.cluster), has_digest=False))
         with noting_names(run.simulation, names) as include:
             run.on_replay = include
             for _ in run.prepare(exercise):

@@ -35,9 +35,9 @@ def copy_at(
 def _at_start(run: ExerciseRun) -> ExerciseRun:
     """Returns a copy of the run before its first input."""
     original, kernel = run.simulation, run.kernel
-    copy = ExerciseRun(
-        Simulation(original.seed, original.config, epoch_s=kernel.epoch_s, placements=RunPlacements.of(kernel))
-    )
+    copy = ExerciseRun(Simulation(
+        original.seed, original.config, epoch_s=kernel.epoch_s, placements=RunPlacements.of(kernel), has_digest=False
+    ))
     copy.on_replay = run.on_replay
     run.on_replay(copy.simulation)
     return copy

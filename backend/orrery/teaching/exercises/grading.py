@@ -69,7 +69,7 @@ def _replayed(
     try:
         simulation = Simulation(
             handed.seed, cluster_of(exercise.start.cluster), epoch_s=handed.epoch_s,
-            placements=handed.placements.for_grading() if handed.placements else None,
+            placements=handed.placements.for_grading() if handed.placements else None, has_digest=False,
         )
         run, references = ExerciseRun(simulation), simulation.references
         references.choices, references.has_other_names, doubts = choices, differs, ReplayDoubts(simulation)
