@@ -12,7 +12,7 @@ from orrery.cli.commands.lesson import command
 from orrery.teaching.lessons.format import in_both
 from orrery.teaching.lessons.library import BUILT_IN, EXAMPLE, FILES
 from orrery.teaching.lessons.outline import Outline
-from orrery.teaching.lessons.reading import LessonError, load, read
+from orrery.teaching.lessons.reading import EXERCISES, LessonError, load, load_built_in, read
 
 HEAD = "format: lesson/1\ntitle: t\nparts:\n- title: p\n  minutes: 1\n  steps:\n"
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"
@@ -75,6 +75,11 @@ def test_only_files_in_the_lessons_folder_are_read(tmp_path: Path) -> None:
     for name in ("../outside.yaml", "link.yaml", tmp_path / "outside.yaml", ".", "none.yaml"):
         with pytest.raises(LessonError, match="no such file in the lesson's folder"):
             read(text % name, folder)
+
+
+@pytest.mark.parametrize("path", sorted([*FILES.glob("*.yaml"), *EXERCISES.glob("*.yaml")]), ids=lambda path: path.stem)
+def test_a_built_in_lesson_passes_the_checks_that_are_skipped_when_it_is_loaded(path: Path) -> None:
+    assert load(path) == load_built_in(path)
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])

@@ -25,6 +25,7 @@ MAX_ALIASED_TEXT = 3 << 20
 MAX_PATH = 1000  # characters of a path whose line is noted
 MAX_REREAD = 256 * 1024  # characters that are parsed again by the slow parser, for its better errors
 UNKNOWN_ESCAPE = "unknown escape character"  # for libyaml; the slow parser may know it
+TOO_DEEP = "exceeded maximum nesting depth"  # for libyaml; the slow parser would take seconds to agree
 
 
 class ParseError(ValueError):
@@ -110,6 +111,8 @@ def _nodes(text: str | bytes) -> list[yaml.Node]:
                 _check_depth(text)  # libyaml's composer recurses without a bound of its own
                 return _composed(_FastLoader(text))
             except yaml.YAMLError as error:
+                if TOO_DEEP in str(error):
+                    raise RecursionError from error
                 if len(text) > MAX_REREAD and UNKNOWN_ESCAPE not in str(error):
                     raise
         return _composed(_Loader(text))

@@ -3,7 +3,8 @@
 The version alone is not enough: nearly every change to the simulation between two releases changes what happens.
 """
 
-from collections.abc import Sequence
+import os
+from collections.abc import Iterator, Sequence
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
@@ -37,11 +38,19 @@ def recording_release() -> str:
     return _hash_of([package for package in packages if package not in ABOVE_RECORDINGS], (*SOURCE, *DATA))
 
 
-def _hash_of(packages: Sequence[str], suffixes: Sequence[str]) -> str:
+def _hash_of(packages: Sequence[str], suffixes: tuple[str, ...]) -> str:
     found = sha256()
     for package in packages:
-        for file in sorted((HOME / package).rglob("*"), key=lambda path: path.parts):  # Windows would ignore case
-            if file.suffix in suffixes and not file.name.startswith("."):
-                found.update(file.relative_to(HOME).as_posix().encode() + b"\0")
-                found.update(file.read_bytes().replace(b"\r\n", b"\n"))
+        for path in _files_in(package, suffixes):
+            with open(f"{HOME}/{path}", "rb", buffering=0) as file:
+                found.update(path.encode() + b"\0" + file.read().replace(b"\r\n", b"\n"))
     return f"{orrery.__version__}+{found.hexdigest()[:12]}"
+
+
+def _files_in(folder: str, suffixes: tuple[str, ...]) -> Iterator[str]:
+    """Yields the paths of the files below a folder of the package, in the same order on every system."""
+    for entry in sorted(os.scandir(HOME / folder), key=lambda each: each.name):
+        if entry.is_dir() and entry.name != "__pycache__":
+            yield from _files_in(f"{folder}/{entry.name}", suffixes)
+        elif entry.name.endswith(suffixes) and not entry.name.startswith("."):
+            yield f"{folder}/{entry.name}"

@@ -87,13 +87,23 @@ def load(path: Path) -> LessonFile:
 
 
 def load_built_in(path: Path) -> LessonFile:
-    """Reads a built-in lesson. A static site has these as JSON too: in a browser, YAML takes many seconds."""
-    known = path.with_suffix(READ_SUFFIX)
-    return LessonFile(Lesson.model_validate_json(known.read_bytes()), {}) if known.exists() else load(path)
+    """Reads a built-in lesson, and leaves the search for mistakes to the tests. A static site has these lessons as JSON
+    too: in a browser, YAML takes many seconds."""
+    if (known := path.with_suffix(READ_SUFFIX)).exists():
+        return LessonFile(Lesson.model_validate_json(known.read_bytes()), {})
+    return _parsed(path.read_text("utf-8"), path.parent)
 
 
 def read(text: str, folder: Path | None = None) -> LessonFile:
     """Parses a lesson. `folder`: where the files that it names are; None: it may name none. Raises LessonError."""
+    found = _parsed(text, folder)
+    if mistakes := [*(found.mistake(*each) for each in _mistakes(found.lesson)), *_cut_texts(text)]:
+        raise LessonError(*sorted(mistakes))
+    return found
+
+
+def _parsed(text: str, folder: Path | None) -> LessonFile:
+    """Parses a lesson, and checks it only against the schema."""
     try:
         found = locate_documents(text, max_values=MAX_VALUES, every_line=True)
     except DocumentError as error:
@@ -111,12 +121,9 @@ def read(text: str, folder: Path | None = None) -> LessonFile:
         written, lines = _as_lesson(written), {f"{ONLY_EXERCISE}.{place}": line for place, line in lines.items()}
     document = _Files(folder, lines).inlined(written, "")
     try:
-        lesson = Lesson.model_validate(document)
+        return LessonFile(Lesson.model_validate(document), lines)
     except ValidationError as error:
         raise LessonError(*_cut_texts(text), *_invalid(error.errors(), document, lines)) from None
-    if mistakes := [*(_at(lines, *each) for each in _mistakes(lesson)), *_cut_texts(text)]:
-        raise LessonError(*sorted(mistakes))
-    return LessonFile(lesson, lines)
 
 
 def _as_lesson(exercise: dict[str, Any]) -> dict[str, Any]:
