@@ -15,6 +15,7 @@ from hypothesis.internal.conjecture import providers
 sys.path.insert(0, str(Path(__file__).parent / "support"))
 
 import apart
+import late_digests
 import programs
 import selection
 import summary
@@ -44,7 +45,7 @@ if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:
 
 
 def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
-    for plugin in (apart, selection, summary):
+    for plugin in (apart, late_digests, selection, summary):
         pluginmanager.register(plugin)
 
 

@@ -8,6 +8,8 @@ from call_count import calls_in
 
 from orrery.apiserver.verbs.watching import Watcher
 
+pytestmark = pytest.mark.measures
+
 NODE = ("system:node:worker-0", ("system:nodes",))
 
 

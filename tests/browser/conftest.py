@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from browser_stage import ARTIFACTS, Stage, launch
-from live_server import BOOTS_ONCE, ROOT, LiveServer, PageApi
+from live_server import ROOT, LiveServer, PageApi
 from playwright.sync_api import Browser, Playwright, expect, sync_playwright
 from programs import lacks
 from shared_site import SharedSite
@@ -78,7 +78,7 @@ def chromium(playwright: Playwright, headless: str, bundle: None) -> Iterator[Br
 @pytest.fixture(scope="package")
 def running_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LiveServer]:
     """One server for all tests: starting a new run is faster than starting a new server."""
-    server = LiveServer(tmp_path_factory.mktemp("server"), program=BOOTS_ONCE)
+    server = LiveServer(tmp_path_factory.mktemp("server"))
     yield server
     server.close()
 

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 from browser_stage import point_at
+from live_server import AS_USERS_DO
 from playwright.sync_api import expect
 
 import classroom
@@ -86,7 +87,7 @@ def test_links_and_back_keep_a_caption_with_its_picture(stage):
 @pytest.mark.long
 def test_a_student_studies_any_lesson_but_the_one_that_is_taught(chromium, tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
-    server = classroom.start(tmp_path)
+    server = classroom.start(tmp_path, program=AS_USERS_DO)  # a forked one prepares nothing in advance
     try:
         presenter, student = chromium.new_page(), chromium.new_page()
         presenter.goto(f"{server.address}/?lang=en#present={classroom.secret_of(server)}")

@@ -11,6 +11,7 @@ from xml.etree import ElementTree
 
 import command_lines
 import pytest
+from forked_orrery import AS_USERS_DO, run_orrery
 from live_server import LiveServer
 from manual import ROOT, blocks_of
 from own_applications import budget, service, sound, spread, text_of, workload
@@ -23,10 +24,14 @@ CART = text_of(workload("cart"), service("cart"))
 REPLICAS_LINE = CART.splitlines().index("  replicas: 1") + 1
 
 
-def orrery_check(*arguments, text="", folder=ROOT, **environment):
+def orrery_check(*arguments, text="", folder=ROOT):
+    return run_orrery("check", *arguments, text=text, cwd=folder)
+
+
+def check_in_new_python(*arguments, text, hash_seed):
     return subprocess.run(
-        [sys.executable, "-m", "orrery.cli", "check", *arguments], input=text, cwd=folder, capture_output=True,
-        text=True, check=False, env=os.environ | environment,
+        [sys.executable, *AS_USERS_DO, "check", *arguments], input=text, capture_output=True, text=True, check=False,
+        env=os.environ | {"PYTHONHASHSEED": hash_seed},
     )
 
 
@@ -40,7 +45,7 @@ def test_the_guide_shows_real_output():
 
 @pytest.mark.integration
 def test_the_same_input_gives_the_same_report_and_exit_code_1():
-    one, other = (orrery_check("-", "--quick", "-o", "json", "--jobs", n, text=CART, PYTHONHASHSEED=n) for n in "12")
+    one, other = (check_in_new_python("-", "--quick", "-o", "json", "--jobs", n, text=CART, hash_seed=n) for n in "12")
     assert one.stdout == other.stdout and one.returncode == 1
     (finding,) = json.loads(one.stdout)["findings"]
     assert (finding["cause"], finding["file"], finding["line"]) == ("one-replica", "stdin", REPLICAS_LINE)

@@ -16,6 +16,8 @@ from orrery.controllers.workloads.replicaset import ReplicaSetController
 from orrery.controllers.workloads.statefulset import StatefulSetController
 from orrery.machinery.resources import REPLICASETS
 
+pytestmark = pytest.mark.measures
+
 SELECTOR = {"matchLabels": {"app": "web"}}
 JOB = {"template": {**template(), "spec": {**template()["spec"], "restartPolicy": "Never"}}}
 

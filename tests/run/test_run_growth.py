@@ -15,6 +15,8 @@ from orrery.run.facts.objects.stored import Objects
 from orrery.run.facts.workloads.applications import Applications
 from orrery.run.record_store import RecordStore
 
+pytestmark = pytest.mark.measures
+
 
 def service(name: str, ip: str = "10.96.0.9") -> dict[str, Any]:
     spec = {"selector": {"app": name}, "clusterIP": ip, "ports": [{"port": 80}]}

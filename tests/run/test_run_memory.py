@@ -16,6 +16,8 @@ from orrery.run.events import history
 from orrery.run.events.history import EventHistory
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.measures
+
 GET_A = ("cp-1", "/etcdserverpb.KV/Range", b"\n\x02/a")
 
 

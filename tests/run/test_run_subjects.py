@@ -7,11 +7,6 @@ from orrery.records.subjects import Reconciliation
 from orrery.run.narration.subjects.phrases import counted
 
 
-@pytest.fixture
-def cluster():
-    return shop()
-
-
 def record(cluster, key):
     return next((each for each in cluster.records(key.partition("/")[0]) if each.id == key), None)
 
@@ -28,7 +23,8 @@ def uid(pod):
     return pod["metadata"]["uid"]
 
 
-def test_requests_go_to_a_dead_pod_until_its_node_is_not_ready(cluster):
+def test_requests_go_to_a_dead_pod_until_its_node_is_not_ready():
+    cluster = shop()
     dead = cluster.pod("frontend")
     node = dead["spec"]["nodeName"]
     assert record(cluster, "availability/shop/frontend").success == 100
@@ -46,14 +42,16 @@ def test_requests_go_to_a_dead_pod_until_its_node_is_not_ready(cluster):
     assert phrases(record(cluster, f"reconciliation/pod:{uid(dead)}").decision)[3] == "waits 5 min"
 
 
-def test_a_service_succeeds_only_as_often_as_those_that_it_needs(cluster):
+def test_a_service_succeeds_only_as_often_as_those_that_it_needs():
+    cluster = shop()
     cluster.break_program("hang-container", "api")
     cluster.wait(1)
     shares = [record(cluster, f"availability/shop/{name}").success for name in ("frontend", "api", "cart")]
     assert shares == [50, 50, 100]
 
 
-def test_each_step_of_a_rollout_names_who_acts_and_what_the_controller_decides(cluster):
+def test_each_step_of_a_rollout_names_who_acts_and_what_the_controller_decides():
+    cluster = shop()
     cluster.click("new-version", "deployments/frontend", 0)
     cluster.finish()
     steps = cluster.stories()[-1].steps
@@ -68,7 +66,8 @@ def test_each_step_of_a_rollout_names_who_acts_and_what_the_controller_decides(c
     assert (senders["create Pod"], senders["bind Pod"]) == ("ReplicaSet controller", "")
 
 
-def test_scaling_counts_the_pods_and_a_decision_ends_with_its_controller(cluster):
+def test_scaling_counts_the_pods_and_a_decision_ends_with_its_controller():
+    cluster = shop()
     cluster.click("scale-up", "deployments/api", 10)
     assert decisions(cluster) == [["ReplicaSet controller", "3 Pods", "2 Pods", "creates 1"]]
     assert phrases(counted("StatefulSet", 1, 3, 1))[3] == "deletes 1"
@@ -79,7 +78,8 @@ def test_scaling_counts_the_pods_and_a_decision_ends_with_its_controller(cluster
     assert record(cluster, key) is None
 
 
-def test_a_leak_grows_every_second_until_the_container_is_killed(cluster):
+def test_a_leak_grows_every_second_until_the_container_is_killed():
+    cluster = shop()
     key = f"usage/{uid(cluster.pod('cart'))}"
     cluster.break_program("leak-memory", "cart")
     seen = []
@@ -98,7 +98,8 @@ def test_a_leak_grows_every_second_until_the_container_is_killed(cluster):
     assert record(cluster, key) is None
 
 
-def test_an_autoscaler_has_its_range_and_its_pods_their_cpu(cluster):
+def test_an_autoscaler_has_its_range_and_its_pods_their_cpu():
+    cluster = shop()
     cluster.click("autoscale", "deployments/frontend", 60)
     autoscaler = record(cluster, "autoscaler/shop/frontend")
     assert (autoscaler.workload, autoscaler.least, autoscaler.most) == ("app/shop/Deployment/frontend", 3, 7)
@@ -107,7 +108,8 @@ def test_an_autoscaler_has_its_range_and_its_pods_their_cpu(cluster):
     assert cpu.used > 0 and (cpu.request, cpu.limit) == (400, 0)
 
 
-def test_an_autoscaler_shows_the_metric_that_asks_for_most_pods(cluster):
+def test_an_autoscaler_shows_the_metric_that_asks_for_most_pods():
+    cluster = shop()
     cluster.click("autoscale", "deployments/frontend", 5)
     metrics = [
         {"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 90}}},
@@ -124,7 +126,8 @@ def test_an_autoscaler_shows_the_metric_that_asks_for_most_pods(cluster):
     assert (autoscaler.metric, autoscaler.target, autoscaler.value[-2:]) == ("memory", "1Mi", "Mi")
 
 
-def test_a_budget_names_the_pod_that_it_holds_until_the_node_is_uncordoned(cluster):
+def test_a_budget_names_the_pod_that_it_holds_until_the_node_is_uncordoned():
+    cluster = shop()
     cart = cluster.pod("cart")
     cluster.click("budget", "deployments/cart", 2)
     assert cluster.stories()[-1].steps[-1].topic == "budget"
@@ -136,7 +139,8 @@ def test_a_budget_names_the_pod_that_it_holds_until_the_node_is_uncordoned(clust
     assert record(cluster, "budget/shop/cart").refused == ()
 
 
-def test_each_volume_is_attached_where_its_one_pod_runs(cluster):
+def test_each_volume_is_attached_where_its_one_pod_runs():
+    cluster = shop()
     cluster.click("run-stateful-set", "cluster", 40)
     for number in range(3):
         pod = cluster.pod(f"db-{number}")
@@ -163,7 +167,8 @@ def test_a_winner_with_longer_bars_is_explained_by_the_requests_that_the_schedul
     assert "by the scheduler's count, which differs from the bars" in cluster.transcript()
 
 
-def test_what_follows_from_a_passed_readiness_probe_stays_in_the_flow_of_the_rollout(cluster):
+def test_what_follows_from_a_passed_readiness_probe_stays_in_the_flow_of_the_rollout():
+    cluster = shop()
     cluster.click("new-version", "deployments/frontend", 0)
     cluster.finish()
     flows = cluster.stories()[-1].flows

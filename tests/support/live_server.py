@@ -14,17 +14,16 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from forked_server import SMALL_CLUSTER_FILE, ForkedServer
+from booted_clusters import SEED
+from booted_clusters import SMALL_CLUSTER as SMALL_CLUSTER
+from forked_orrery import AS_USERS_DO, HAS_FORKS, ForkedOrrery, run_orrery
 from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
 
 ROOT = Path(__file__).parents[2]
-SMALL_CLUSTER = f"--config={SMALL_CLUSTER_FILE}"  # boots and idles with less CPU time
 MOST_AT_ONCE_S = 10  # of virtual time, in one request
-AS_USERS_DO = ("-m", "orrery.cli")
-BOOTS_ONCE = (str(Path(__file__).with_name("booted_server.py")),)
-USUAL = () if sys.platform == "linux" else AS_USERS_DO  # forks are safe only on Linux
+USUAL = () if HAS_FORKS else AS_USERS_DO
 
 
 class PageApi(ABC):
@@ -67,14 +66,14 @@ class PageApi(ABC):
     def begin_again(self) -> None:
         """A new run, no lesson, and no other branches."""
         self.post("/api/lesson", {"action": "end"})
-        assert self.post("/api/run", {"seed": 7})[0] == 200
+        assert self.post("/api/run", {"seed": SEED})[0] == 200
         for branch in self.get("/api/branches")[1][1:]:
             assert self.post("/api/branch", {"id": branch["id"], "action": "close"})[0] == 200
 
 
 class LiveServer(PageApi):
     """`orrery serve` on free ports, with its own state folder. `earlier`: a server that has ended, whose ports and
-    folder it gets. `program`: what a new Python runs, such as AS_USERS_DO. Without one it is a `ForkedServer`."""
+    folder it gets. `program`: what a new Python runs, such as AS_USERS_DO. Without one it is a `ForkedOrrery`."""
 
     def __init__(
         self, folder: Path, *arguments: str, earlier: LiveServer | None = None, program: Sequence[str] = USUAL
@@ -89,13 +88,13 @@ class LiveServer(PageApi):
             "PYTHONUNBUFFERED": "1",
         }
         line = [
-            "serve", "--seed", "7", "--port", str(self.port), "--kube-port", str(self.kube_port), "--etcd-ports", "off",
-            "--checkpoint-memory", "300Mi", *arguments,
+            "serve", "--seed", str(SEED), "--port", str(self.port), "--kube-port", str(self.kube_port),
+            "--etcd-ports", "off", "--checkpoint-memory", "300Mi", *arguments,
         ]
-        with self.log.open("wb") as log:
+        with self.log.open("wb") as log, open(os.devnull) as nothing:
             self.process = subprocess.Popen(
                 [sys.executable, *program, *line], env=self._environment, stdout=log, stderr=subprocess.STDOUT
-            ) if program else ForkedServer(line, self._environment, log)
+            ) if program else ForkedOrrery(line, self._environment, nothing, log, log)
         self.folder = folder
         self._wait()
 
@@ -119,10 +118,7 @@ class LiveServer(PageApi):
             raise
 
     def cli(self, *arguments: str) -> subprocess.CompletedProcess[str]:
-        return subprocess.run(
-            [sys.executable, *AS_USERS_DO, *arguments], env=self._environment, capture_output=True, text=True,
-            timeout=HANG_S, check=False,
-        )
+        return run_orrery(*arguments, env=self._environment)
 
     def ask(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, Any]:
         request = urllib.request.Request(f"{self.address}{path}", body.encode() or None, headers, method=method)
