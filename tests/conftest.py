@@ -15,6 +15,7 @@ from hypothesis.internal.conjecture import providers
 sys.path.insert(0, str(Path(__file__).parent / "support"))
 
 import apart
+import forked_orrery
 import late_digests
 import programs
 import selection
@@ -22,6 +23,7 @@ import summary
 from live_server import LiveServer
 
 from orrery.machinery.workloads import pod_specs
+from orrery.server.branches import first_process
 
 pytest_plugins = ["pytester"]
 CACHED = type(cache(len))
@@ -39,6 +41,8 @@ settings.load_profile("orrery")
 providers._get_local_constants = lambda: providers._local_constants
 gc.set_threshold(*GC_THRESHOLDS)
 programs.extend_path()
+if forked_orrery.HAS_FORKS:
+    first_process.start_child = forked_orrery.start_first_process
 # A job in the background ignores Ctrl-C, and so would the programs that tests stop with it.
 if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:
     signal.signal(signal.SIGINT, signal.default_int_handler)

@@ -1,7 +1,7 @@
 """Lets test servers begin their runs with clusters that the template process has booted before it forked them.
 
-All their runs get the same epoch, as if they had been paused since the template started. Runs with the usual seed and
-an equal configuration are then equal until their first input. Any other run boots as usual.
+All their new runs get the same epoch, as if they had been paused since the template started. Runs with the usual seed
+and an equal configuration are then equal until their first input. Any other run boots as usual.
 """
 
 import time
@@ -18,13 +18,15 @@ class BootedClusters:
         self._unused = []
 
     def boot_for(self, arguments):
-        """Boots the cluster that a server with these arguments probably needs, unless it is there already."""
+        """Boots the clusters of a server with these arguments and of its lessons, unless they are there already."""
         from orrery.cluster import default_config, parse
+        from orrery.kernel import DEFAULT_EPOCH_S
         from orrery.run.simulation import Simulation
 
-        config = parse(SMALL_CLUSTER_FILE.read_text()) if SMALL_CLUSTER in arguments else default_config()
-        if all(each.config != config for each in self._unused):
-            self._unused.append(Simulation(SEED, config, epoch_s=self._epoch_s))
+        own = parse(SMALL_CLUSTER_FILE.read_text()) if SMALL_CLUSTER in arguments else default_config()
+        for config, epoch_s in ((own, self._epoch_s), (default_config(), DEFAULT_EPOCH_S)):
+            if self._find(SEED, config, epoch_s) is None:
+                self._unused.append(Simulation(SEED, config, epoch_s=epoch_s))
 
     def lend(self):
         """From now on, this process and each of its forks can take each booted cluster once."""
@@ -33,11 +35,10 @@ class BootedClusters:
         from orrery.server.branches import run_manager
 
         new_run, boot = run_manager.new_run, Simulation.__init__
-        usual = {"epoch_s": self._epoch_s, "on_line": None, "placements": RunPlacements()}
 
         def take_or_boot(simulation, seed, config, **options):
-            booted = next((each for each in self._unused if (each.seed, each.config) == (seed, config)), None)
-            if booted is None or options != usual:
+            booted = self._find(seed, config, options.get("epoch_s"))
+            if booted is None or options.get("on_line") or options.get("placements") not in (None, RunPlacements()):
                 boot(simulation, seed, config, **options)
             else:
                 self._unused.remove(booted)
@@ -45,3 +46,6 @@ class BootedClusters:
 
         Simulation.__init__ = take_or_boot
         run_manager.new_run = lambda seed, config, _, name="": new_run(seed, config, self._epoch_s, name)
+
+    def _find(self, *beginning):
+        return next((each for each in self._unused if (each.seed, each.config, each.kernel.epoch_s) == beginning), None)

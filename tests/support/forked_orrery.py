@@ -22,6 +22,7 @@ from waiting import HANG_S
 
 HAS_FORKS = sys.platform == "linux"  # elsewhere they are not safe
 AS_USERS_DO = ("-m", "orrery.cli")
+FIRST_PROCESS = "first process"  # in place of a command
 
 
 def run_orrery(*arguments, text="", cwd=None, env=None):
@@ -39,6 +40,14 @@ def run_orrery(*arguments, text="", cwd=None, env=None):
         printed.seek(0)
         errors.seek(0)
         return subprocess.CompletedProcess(arguments, status, printed.read(), errors.read())
+
+
+def start_first_process(command, *, env, **options):
+    """Replaces `start_child` for a server in the test's own process, unless the test changes how Python starts."""
+    if "PYTHONPATH" in env:
+        return subprocess.Popen(command, env=env, **options)
+    with open(os.devnull, "r+") as nothing:
+        return ForkedOrrery([FIRST_PROCESS, command[-2]], env, nothing, nothing, sys.__stderr__)
 
 
 class ForkedOrrery:
@@ -154,6 +163,8 @@ def _become_command(arguments, environment, folder, clusters):
     os.environ.update(environment)
     os.chdir(folder)
     sys.argv[1:] = arguments
+    if arguments[0] == FIRST_PROCESS:
+        _become_first_process(arguments[1])
     if arguments[0] == "serve":
         clusters.lend()
         first_process.start_child = _fork_first_process
@@ -163,24 +174,28 @@ def _become_command(arguments, environment, folder, clusters):
 
 
 def _fork_first_process(command, *, env, **options):
-    from orrery.runner import process
-    from orrery.system.connections import LocalAddress
-
     if threading.active_count() > 1:  # a replacement for one that has ended
         return subprocess.Popen(command, env=env, **options)
     if (child := os.fork()) == 0:
-        os.closerange(3, os.sysconf("SC_OPEN_MAX"))
         os.environ.update(env)
-        signal.signal(signal.SIGINT, signal.SIG_IGN)
-        signal.signal(signal.SIGTERM, signal.SIG_DFL)
-        try:
-            process.main(LocalAddress.from_environment(), command[-2])
-        except SystemExit as ending:
-            os._exit(ending.code)
-        except BaseException:  # it must not return into the server's code
-            sys.excepthook(*sys.exc_info())
-            os._exit(1)
+        _become_first_process(command[-2])
     return SimpleNamespace(poll=lambda: os.waitid(os.P_PID, child, os.WEXITED | os.WNOHANG | os.WNOWAIT))
+
+
+def _become_first_process(key):
+    from orrery.runner import process
+    from orrery.system.connections import LocalAddress
+
+    os.closerange(3, os.sysconf("SC_OPEN_MAX"))
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)
+    try:
+        process.main(LocalAddress.from_environment(), key)
+    except SystemExit as ending:
+        os._exit(ending.code)
+    except BaseException:  # it must not return into the server's code
+        sys.excepthook(*sys.exc_info())
+        os._exit(1)
 
 
 if __name__ == "__main__":
