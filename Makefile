@@ -43,9 +43,9 @@ test-integration: setup browser pythons kubectl ## run the tests that use browse
 test-long: setup browser pythons kubectl ## run the long tests, which cover all content (SHARE=3 for one share)
 	$(PYTEST) --dist worksteal -m long $(if $(SHARE),--share $(SHARE)) $(TESTS) $(ARGS)
 
-# In one run, both use the same servers, sites and clusters.
+# In one run, both use the same servers, sites and clusters. One worker more than cores uses the time in which tests wait.
 test-ci: setup browser pythons kubectl ## run the integration tests and the share of the long tests in tests/share.txt, as CI does
-	$(PYTEST) -m "integration or long" --share $$(cat tests/share.txt) $(TESTS) $(ARGS)
+	$(PYTEST) -n $$(( $$(getconf _NPROCESSORS_ONLN) + 1 )) -m "integration or long" --share $$(cat tests/share.txt) $(TESTS) $(ARGS)
 
 setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## set up for development
 
