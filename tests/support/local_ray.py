@@ -10,9 +10,11 @@ import secrets
 import subprocess
 import sys
 import tempfile
+from pathlib import Path
 
 from waiting import HANG_S
 
+AGENTS = ("dashboard/agent.py", "_private/runtime_env/agent/main.py")
 SETTINGS = {
     "RAY_USAGE_STATS_ENABLED": "0",
     "RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0",  # keeps 127.0.0.1 instead of looking for the machine's address
@@ -29,6 +31,7 @@ class LocalRay:
         )
         assert self._process.stdout is not None
         self.address = self._process.stdout.readline().strip()
+        assert self.address, "Ray has not started: see its standard error"
 
     def close(self) -> None:
         self._process.communicate(timeout=HANG_S)
@@ -40,6 +43,8 @@ def main() -> None:
 
     assert callable(services.start_api_server)
     services.start_api_server = lambda *_, **__: (None, None)
+    for agent in AGENTS:  # Ray waits only seconds for them, which is too short to compile their modules
+        subprocess.run([sys.executable, Path(ray.__file__).parent / agent, "--help"], capture_output=True, check=True)
     with tempfile.TemporaryDirectory(prefix="ray-", ignore_cleanup_errors=True) as folder:
         ray.init(
             num_cpus=2, object_store_memory=80 << 20, include_dashboard=False, log_to_driver=False,
