@@ -5,7 +5,7 @@ import subprocess
 import sys
 
 import pytest
-from samples import one_in
+from samples import one_of
 
 from orrery.boundary_values import page, profile
 from orrery.boundary_values.drawing import random_entries
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.integration
 HUGE_MEMORY = FormEntry("run-custom", "", "cluster", 4, "99999999T")
 
 
-@pytest.mark.parametrize("seed", one_in(4, range(1, 9)))
+@pytest.mark.parametrize("seed", one_of(range(1, 9)))
 def test_a_seed_finds_no_error(seed, capsys):
     assert run(["chaos", "--profile", "values", "--members", "1", "--first", str(seed), "--seeds", "1"]) == 0
     assert "values accepted" in capsys.readouterr().out

@@ -1,7 +1,7 @@
 """Surprises that people have reported from real clusters, each rebuilt in the demo shop."""
 
 import pytest
-from asking import demo, workload
+from asking import demo, small_demo, workload
 from own_applications import text_of
 
 from orrery.kernel import SECOND
@@ -45,7 +45,7 @@ def test_a_new_leader_starts_the_toleration_again():
 
 
 def test_recreate_waits_for_a_pod_on_a_node_that_is_off():
-    cluster = demo()
+    cluster = small_demo()
     cluster.apply(text_of(workload("single", strategy={"type": "Recreate"})))
     single, image = "deployments/default/single", cluster.pod("single")["spec"]["containers"][0]["image"]
     cluster.run("kubectl set image deployment/single '*=nginx:1.28'; sleep 15")
@@ -67,7 +67,7 @@ def test_recreate_waits_for_a_pod_on_a_node_that_is_off():
 
 
 def test_a_kubelet_registers_its_node_only_once():
-    cluster = demo()
+    cluster = small_demo()
     cluster.run("kubectl delete node worker-2; sleep 5")
     cluster.assert_answer("host:worker-2", "registers its Node only once", "Pod garbage collector deletes the Pods")
     cluster.wait(175)
@@ -77,7 +77,7 @@ def test_a_kubelet_registers_its_node_only_once():
 
 
 def test_the_controller_scales_before_it_rolls_out():
-    cluster = demo()
+    cluster = small_demo()
     spec = '{"replicas":2,"template":{"spec":{"containers":[{"name":"cart","image":"example.com/shop/cart:2.0"}]}}}'
     cluster.run(f"""kubectl -n shop patch deployment cart -p '{{"spec":{spec}}}'""")
     cluster.wait(45)
@@ -93,7 +93,7 @@ def test_the_controller_scales_before_it_rolls_out():
 
 
 def test_an_autoscaler_rounds_up():
-    cluster = demo()
+    cluster = small_demo()
     cluster.click("install-metrics", "cluster", 20)
     cluster.apply("{apiVersion: orrery.dev/v1, kind: Image, metadata: {name: example.com/cache}, spec: {memory: 68Mi}}")
     container = {"image": "example.com/cache:1", "resources": {"requests": {"memory": "100Mi"}}}
@@ -108,7 +108,7 @@ def test_an_autoscaler_rounds_up():
 
 
 def test_an_autoscaler_stops_at_its_maximum_and_scales_down_late():
-    cluster = demo()
+    cluster = small_demo()
     cluster.click("autoscale", "deployments/frontend", 40)
     for _ in range(2):
         cluster.click("more-traffic", "services/frontend", 5)
@@ -123,7 +123,7 @@ def test_an_autoscaler_stops_at_its_maximum_and_scales_down_late():
 
 
 def test_a_broken_version_is_held_back_by_max_unavailable():
-    cluster = demo()
+    cluster = small_demo()
     cluster.click("broken-version", "deployments/api", 45)
     cluster.assert_answer(
         "deployments/api",
@@ -140,7 +140,7 @@ def test_a_broken_version_is_held_back_by_max_unavailable():
 
 
 def test_a_leak_approaches_the_limit_and_then_reaches_it():
-    cluster = demo()
+    cluster = small_demo()
     cluster.fault("leak-memory", 30, pod=f"shop/{cluster.pod('cart')['metadata']['name']}")
     cluster.assert_answer("cart", "growing towards its limit", "of 2Gi", "is leaking memory")
     cluster.assert_answer("deployments/cart", "growing towards its limit")
@@ -151,7 +151,7 @@ def test_a_leak_approaches_the_limit_and_then_reaches_it():
 
 
 def test_a_budget_refuses_an_eviction():
-    cluster = demo()
+    cluster = small_demo()
     node = cluster.node_of("cart")
     cluster.click("budget", "deployments/cart", 2)
     cluster.click("drain", f"host:{node}", 3)

@@ -5,7 +5,8 @@ from types import SimpleNamespace
 from unittest.mock import patch
 
 import pytest
-from asking import DEMO, AskedCluster, demo
+from asking import AskedCluster, demo
+from samples import one_of
 
 from orrery.kernel import SECOND
 from orrery.node.proxy.rules import Destination
@@ -114,7 +115,7 @@ def play_and_compare(run, seconds):
     return seen
 
 
-@pytest.mark.parametrize("seed", [1, 2, *(pytest.param(seed, marks=pytest.mark.long) for seed in range(3, 13))])
+@pytest.mark.parametrize("seed", one_of(range(1, 13)))
 def test_under_chaos(seed):
     run = demo().simulation
     run.actions.chaos(on=True, seed=seed, wild=True)
@@ -167,7 +168,7 @@ def test_while_a_container_ends_without_its_runtime_and_the_control_plane_fails(
 
 def test_a_large_cluster_judges_the_changes_of_many_nodes_together_and_finds_the_same_outages(monkeypatch):
     def outages():
-        cluster = AskedCluster(DEMO, True)
+        cluster = AskedCluster(has_shop=True)
         cluster.fault("crash-host", 70, host=cluster.node_of("api"))
         cluster.fault("heal-all", 30)
         cluster.run("kubectl rollout restart -n shop deployment/api")

@@ -78,6 +78,11 @@ def demo():
     return booted(AskedCluster, DEMO, True)
 
 
+def small_demo():
+    """Returns the demo's shop with one control plane, in which waiting takes half the CPU time."""
+    return booted(AskedCluster, DEMO.replace("workers", "controlPlanes: 1, workers"), True)
+
+
 def workload(name, replicas=1, *, container=None, **options):
     """Returns a workload of plain nginx Pods."""
     plain = {"image": "nginx:1.27", "readinessProbe": None, "lifecycle": None}

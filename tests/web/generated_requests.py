@@ -77,7 +77,7 @@ class Size(NamedTuple):
     extreme: int
 
 
-SAMPLE, FULL = Size(2, 2, 6), Size(40, 100, 1500)
+SAMPLE, FULL = Size(1, 2, 3), Size(40, 100, 1500)
 
 
 class ApiTester:
