@@ -23,7 +23,7 @@ PYTEST   := $(BIN)/pytest --quiet -n auto --maxprocesses 8 --dist loadfile --no-
 export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
-.PHONY: help run test test-integration test-long test-ci test-python test-frontend test-browser setup check check-python \
+.PHONY: help run test test-integration test-long test-python test-frontend test-browser setup check check-python \
         check-frontend pythons kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos fuzz \
         mutants mutants-random api-fuzz equivalence atlas frames film docs pictures dist lock wheels lowest browser clean
 
@@ -42,10 +42,6 @@ test-integration: setup browser pythons kubectl ## run the tests that use browse
 # Long tests are too uneven to be dealt out by file.
 test-long: setup browser pythons kubectl ## run the long tests, which cover all content (SHARE=3 for one share)
 	$(PYTEST) --dist worksteal -m long $(if $(SHARE),--share $(SHARE)) $(TESTS) $(ARGS)
-
-# In one run, both use the same servers, sites and clusters. One worker more than cores uses the time in which tests wait.
-test-ci: setup browser pythons kubectl ## run the integration tests and the share of the long tests in tests/share.txt, as CI does
-	$(PYTEST) -n $$(( $$(getconf _NPROCESSORS_ONLN) + 1 )) -m "integration or long" --share $$(cat tests/share.txt) $(TESTS) $(ARGS)
 
 setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## set up for development
 

@@ -1,4 +1,4 @@
-# Runs all shares of the long tests every week, so that contributors need not advance tests/share.txt.
+# Runs all shares of the long tests every week. They do not fit into the time of .ci/run.
 name: long tests
 on:
   schedule:

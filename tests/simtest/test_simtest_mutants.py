@@ -34,7 +34,7 @@ def test_nothing_is_found_in_whole_clusters_without_a_planted_bug() -> None:
 
 
 def test_every_bug_can_still_be_planted() -> None:
-    """Most are hunted only in a share of the long tests, which would notice a renamed function much later."""
+    """Most are hunted only in the long tests, which would notice a renamed function much later."""
     stale = []
     for name, mutant in MUTANTS.items():
         try:
