@@ -11,7 +11,6 @@ from orrery.runner.collector import collect_rarely, ignore_ended_clusters
 from orrery.runner.cores import usable_cores
 
 AT_ONCE = 2
-SHARED_MODULES = ["orrery.teaching.exercises.grading", "orrery.machinery.cel.grammar"]  # with the whole simulator
 
 
 def play_all[Task, Result](play: Callable[[Task], Result], tasks: Sequence[Task]) -> Iterator[Result]:
@@ -30,8 +29,6 @@ def play_all[Task, Result](play: Callable[[Task], Result], tasks: Sequence[Task]
 
 def worker_pool(workers: int) -> ProcessPoolExecutor:
     """Returns processes that leave Ctrl-C to the command, and end with it even if it is killed."""
-    if multiprocessing.get_start_method() == "forkserver":
-        multiprocessing.set_forkserver_preload(SHARED_MODULES)  # so that not every worker imports them
     return ProcessPoolExecutor(workers, initializer=_start_worker)
 
 
