@@ -270,6 +270,13 @@ def test_messages_are_encoded_like_any_other_event() -> None:
         assert list(orjson.loads(encode(told)))[1:] == [field.name for field in dataclasses.fields(told)]
 
 
+def test_a_trace_that_is_not_hashed_gives_no_digest() -> None:
+    kernel = Kernel(1)
+    kernel.trace.hashing = False
+    with pytest.raises(AssertionError, match="no digest"):
+        kernel.trace.digest()
+
+
 def test_the_digest_is_the_hash_of_the_lines_and_reading_it_changes_nothing() -> None:
     import hashlib
 

@@ -82,6 +82,11 @@ def test_a_built_in_lesson_passes_the_checks_that_are_skipped_when_it_is_loaded(
     assert load(path) == load_built_in(path)
 
 
+def test_the_command_looks_for_mistakes_in_a_built_in_lesson_too(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("orrery.teaching.lessons.reading._mistakes", lambda lesson: [("title", "a planted mistake")])
+    assert "a planted mistake" in CliRunner().invoke(command, ["check", "raft", "--seeds", "0"]).output
+
+
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_a_file_from_windows_is_read_like_a_clean_one(tmp_path: Path, encoding: str) -> None:
     (tmp_path / "a.yaml").write_bytes(EXAMPLE.read_text().replace("\n", "\r\n").encode(encoding))

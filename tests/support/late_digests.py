@@ -1,7 +1,7 @@
 """Puts off a trace's encoding until a test asks for the digest. Most never do, and it takes a fifth of a run's time.
 
-The digest is the same as in Orrery. The first events of each kind are still encoded at once, so that a value which
-cannot stand in a trace fails every test.
+The digest is the same as in Orrery. The first events of each kind are still encoded at once, as a sample. A test of
+a rare value in an event must ask for the digest.
 """
 
 from collections import Counter

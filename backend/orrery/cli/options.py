@@ -98,13 +98,15 @@ def read_plugins(paths: tuple[Path, ...]) -> tuple[PluginFile, ...]:
 def read_lesson(path: Path) -> LessonFile:
     """A lesson's file, or the name of a built-in one. Raises ClickException, and LessonError for its mistakes."""
     from orrery.teaching.exercises.library import exercise_names
-    from orrery.teaching.lessons.library import BUILT_IN, COURSE, built_in
+    from orrery.teaching.lessons.library import BUILT_IN, COURSE, FILES
     from orrery.teaching.lessons.reading import EXERCISES, load
 
     if str(path) in exercise_names() and not path.is_file():
         path = EXERCISES / f"{path}.yaml"
+    elif str(path) in (*BUILT_IN, COURSE) and not path.is_file():
+        path = FILES / f"{path}.yaml"
     try:
-        return built_in(str(path)) if str(path) in (*BUILT_IN, COURSE) and not path.is_file() else load(path)
+        return load(path)
     except OSError as error:
         raise click.ClickException(f"the lesson {path} cannot be read: {error.strerror}.") from None
 
