@@ -11,8 +11,9 @@ IS_SUITABLE := -c 'import sys; sys.exit(not sys.version.startswith("$(MINOR)."))
 # to be fast, and a simulation is as fast as its Python.
 PYTHON ?= $(shell for p in /usr/bin/python$(MINOR) python$(MINOR) python3; do $$p $(IS_SUITABLE) && { echo $$p; break; }; done)
 
-PACKAGE  := pyproject.toml hatch_build.py $(wildcard backend/orrery/machinery/extract.py)
+PACKAGE  := pyproject.toml hatch_build.py $(wildcard backend/orrery/machinery/extract.py backend/orrery/translations/*.po)
 FRONTEND := $(shell find frontend -name node_modules -prune -o -type f -print)
+TRANSLATIONS := $(PY) tests/repository/translations.py
 # mypy skips the branches for other systems.
 WINDOWS_CODE = $(shell grep -l '"win32"' backend/orrery/system/*.py)
 TESTS    ?= tests
@@ -24,7 +25,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .PHONY: help run test test-integration test-long test-python test-frontend test-browser setup check check-python \
-        check-frontend pythons kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos fuzz \
+        check-frontend pythons kubectl clients fix translations types bench bench-release bench-browser bench-scheduler chaos fuzz \
         mutants mutants-random api-fuzz equivalence atlas frames film docs pictures dist lock wheels lowest browser clean
 
 help: ## list these commands
@@ -45,10 +46,11 @@ test-long: setup browser pythons kubectl ## run the long tests, which cover all 
 
 setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## set up for development
 
-check: check-python check-frontend ## check formatting, lint, layers and types in Python and TypeScript
+check: check-python check-frontend ## check formatting, lint, translations, layers and types in Python and TypeScript
 
 check-python: $(VENV)/dev.stamp
 	$(BIN)/ruff check .
+	$(TRANSLATIONS) check
 	$(BIN)/lint-imports --no-cache
 	$(BIN)/mypy
 	$(BIN)/mypy --platform win32 --cache-dir .mypy_cache/windows --follow-imports silent start.py $(WINDOWS_CODE)
@@ -78,6 +80,9 @@ test-browser: browser kubectl ## test the page in a real Chromium (ARGS=--screen
 fix: setup ## fix what ruff and Prettier can fix
 	$(BIN)/ruff check --fix .
 	$(NPM) run format
+
+translations: $(VENV)/dev.stamp ## add the new sentences of the backend to the Korean catalogue, and remove the unused ones
+	$(TRANSLATIONS) update
 
 types: setup ## generate the TypeScript record types and the route table
 	mkdir -p build
@@ -142,6 +147,7 @@ pictures: $(VENV)/dev.stamp browser ## generate the pictures for the README and 
 VERSION = $(shell $(PY) -c 'import orrery; print(orrery.__version__)')
 
 dist: $(VENV)/dev.stamp ## build the wheel, the source package, the zipped site and the lecture as one file (ARGS="--browser PROGRAM" chooses the browser that it needs)
+	$(TRANSLATIONS) check --complete
 	rm -rf dist build/dist
 	$(PY) -m hatchling build --directory dist
 	$(BIN)/orrery site build/dist/orrery-site
@@ -176,7 +182,8 @@ browser: $(VENV)/dev.stamp ## download Chromium for the tests, unless it is inst
 	    command -v $$b >/dev/null && exit 0; done; $(BIN)/playwright install chromium
 
 clean: ## delete everything that was built or installed here
-	rm -rf $(VENV) build dist artifacts static/build frontend/node_modules backend/orrery/machinery/data
+	rm -rf $(VENV) build dist artifacts static/build frontend/node_modules backend/orrery/machinery/data \
+	    backend/orrery/translations/*.mo
 	find . -name __pycache__ -type d -prune -exec rm -rf {} +
 
 # ---- set-up ----------------------------------------------------------------------------------------------------------

@@ -1,8 +1,8 @@
-"""What a build makes besides Python files: the browser bundle and Kubernetes' schemas.
+"""What a build makes besides Python files: the browser bundle, Kubernetes' schemas and the compiled catalogue.
 
 Hatch calls `BuildHook` for every wheel and every editable install. By hand it is
 
-    python hatch_build.py            make both, where their sources changed
+    python hatch_build.py            make all three, where their sources changed
     python hatch_build.py npm ARGS   npm with the Node that this build uses, in frontend/
     python hatch_build.py pip ARGS   pip, with one sentence instead of its output if it fails
 
@@ -33,6 +33,7 @@ FRONTEND = ROOT / "frontend"
 BUNDLE = ROOT / "static" / "build"
 SCHEMAS = ROOT / "backend" / "orrery" / "machinery" / "data"
 EXTRACTOR = ROOT / "backend" / "orrery" / "machinery" / "extract.py"
+CATALOGUE = ROOT / "backend" / "orrery" / "translations" / "ko.po"
 MANUAL = ("docs", "examples", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "frontend/README.md")
 STAMP = ".stamp"
 LOG = Path("build", "install.log")
@@ -72,10 +73,11 @@ def get_metadata_hook() -> type:
 
 
 class BuildHook(BuildHookInterface):  # type: ignore[type-arg]
-    """Makes the bundle and the schemas, and puts the bundle and the manual into wheels."""
+    """Makes the bundle, the schemas and the catalogue, and puts the bundle and the manual into wheels."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         make_schemas()
+        compile_catalogue()
         make_bundle()
         if version != "editable":  # an editable install reads these in the checkout
             build_data["force_include"][str(ROOT / "static")] = "orrery/static"
@@ -116,6 +118,20 @@ def make_schemas() -> None:
     SCHEMAS.mkdir(parents=True)
     extractor.extract(SCHEMAS)
     (SCHEMAS / STAMP).write_text(stamp)
+
+
+def compile_catalogue() -> None:
+    """Compiles the Korean catalogue for gettext. Fuzzy and empty entries are left out, and so stay English."""
+    from babel.messages.mofile import write_mo
+    from babel.messages.pofile import PoFileError, read_po
+
+    try:
+        with CATALOGUE.open("rb") as source:
+            catalogue = read_po(source, abort_invalid=True)
+    except PoFileError as error:
+        fail(f"{CATALOGUE.relative_to(ROOT)} cannot be read ({error}): correct that line.")
+    with CATALOGUE.with_suffix(".mo").open("wb") as target:
+        write_mo(target, catalogue, use_fuzzy=False)
 
 
 def npm_command() -> list[str]:
@@ -197,7 +213,7 @@ def is_current(folder: Path, stamp: str) -> bool:
 
 
 def is_built() -> bool:
-    return all((folder / STAMP).exists() for folder in (BUNDLE, SCHEMAS))
+    return all(path.exists() for path in (BUNDLE / STAMP, SCHEMAS / STAMP, CATALOGUE.with_suffix(".mo")))
 
 
 def fail(sentence: str) -> NoReturn:
@@ -217,4 +233,5 @@ if __name__ == "__main__":
         install([sys.executable, "-m", *sys.argv[1:]], "pip")
     else:
         make_schemas()
+        compile_catalogue()
         make_bundle()

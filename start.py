@@ -18,7 +18,19 @@ import subprocess
 import sys
 import sysconfig
 
-from hatch_build import EXTRACTOR, ROOT, STAMP, bundle_sources, digest, fail, install, is_built, is_current, say
+from hatch_build import (
+    CATALOGUE,
+    EXTRACTOR,
+    ROOT,
+    STAMP,
+    bundle_sources,
+    digest,
+    fail,
+    install,
+    is_built,
+    is_current,
+    say,
+)
 
 VERSION = (ROOT / ".python-version").read_text().strip()
 VENV = ROOT / ".venv"
@@ -83,7 +95,7 @@ def wanted_python() -> str:
 def install_orrery(pip_install: list[str]) -> None:
     """Installs the dependencies and builds the page, unless nothing has changed since the last time."""
     recipes = [ROOT / name for name in (RUN_LOCK, "pyproject.toml", "hatch_build.py")]
-    stamp = f"{digest([*recipes, EXTRACTOR, *bundle_sources()])} {ROOT.as_uri()}"
+    stamp = f"{digest([*recipes, EXTRACTOR, CATALOGUE, *bundle_sources()])} {ROOT.as_uri()}"
     if is_current(VENV, stamp) and is_built():
         return
     say("installing the dependencies and building the page (one or two minutes, once)")

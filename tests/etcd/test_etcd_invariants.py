@@ -7,8 +7,8 @@ from etcd_cluster import Cluster
 from faulty_cluster import cluster_after_faults
 
 from orrery.etcd.invariants import RaftInvariants
+from orrery.etcd.raft_checkers import ELECTION_SAFETY, PROPERTIES
 from orrery.kernel import SECOND
-from orrery.raft.checkers import ELECTION_SAFETY, PROPERTIES
 from orrery.raft.leader import Leader
 from orrery.raft.node import Raft
 

@@ -10,7 +10,7 @@
 
 from __future__ import annotations
 
-from orrery.raft.checkers import RaftCheckers
+from orrery.etcd.raft_checkers import RaftCheckers
 from orrery.raft.entries import Entry, HardState
 from orrery.raft.membership import ChangeKind, ConfChange, ConfChangeSingle, ConfState, Transition, bootstrap_changes
 from orrery.raft.messages import (

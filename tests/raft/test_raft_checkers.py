@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from orrery.raft.checkers import (
+from orrery.etcd.raft_checkers import (
     ELECTION_SAFETY,
     LEADER_APPEND_ONLY,
     LEADER_COMPLETENESS,

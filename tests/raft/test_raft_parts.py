@@ -7,7 +7,7 @@ from itertools import product
 
 import pytest
 
-from orrery.raft.checkers import PROPERTIES, RaftCheckers
+from orrery.etcd.raft_checkers import PROPERTIES, RaftCheckers
 from orrery.raft.entries import Entry, HardState, RaftSnapshot
 from orrery.raft.log import RaftLog
 from orrery.raft.membership import ConfChange, ConfChangeSingle, ConfState, conf_after

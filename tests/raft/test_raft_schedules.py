@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 from raft_lab import Lab
 
-from orrery.raft.checkers import LEADER_COMPLETENESS
+from orrery.etcd.raft_checkers import LEADER_COMPLETENESS
 from orrery.raft.leader import Leader
 from orrery.raft.membership import ChangeKind, ConfChange, ConfState
 from orrery.raft.node import Raft

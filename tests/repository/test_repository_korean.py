@@ -1,88 +1,55 @@
-"""Every sentence of ours is written in English and Korean."""
+"""The Korean catalogue, its tools, and the terms that all Korean texts use."""
 
-import ast
 import re
-import string
-from collections import Counter
 from functools import cache
-from pathlib import Path
-from typing import NamedTuple
 
+import click
 import pytest
+import translations
 from korean_terms import OTHER_WORDS, wrong_terms
+from translations import PACKAGE
 
-from orrery.kernel import localized
-from orrery.raft.checkers import SENTENCES
+from orrery.kernel import LocalizedText, in_korean, localized, localized_as
 from orrery.records.texts import all_text, localize
 from orrery.teaching.scenes.atlas import ATLAS
 
-PACKAGE = Path(__file__).resolve().parents[2] / "backend" / "orrery"
-SAY = PACKAGE / "teaching" / "scenes" / "scene.py"  # defines `say`, which calls `localized`
 HANGUL = re.compile("[가-힣]")
-
-
-class Sentence(NamedTuple):
-    place: str
-    english: str
-    korean: str
+MOST_FILES_WITH_KOREAN = 19  # those that read Korean input, such as class lists
 
 
 @cache
-def sentences() -> tuple[Sentence, ...]:
-    """What the code passes to `localized`, and to `say` in scenes. Both need literals."""
-    found = [Sentence("raft/checkers.py", *pair) for pair in SENTENCES.values()]
-    for path in sorted(PACKAGE.rglob("*.py")):
-        tree = ast.parse(path.read_text())
-        names = imported(tree)
-        for node in ast.walk(tree) if names and path != SAY else ():
-            if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in names:
-                place = f"{path.relative_to(PACKAGE)}:{node.lineno}"
-                texts = [text.value for text in node.args[:2] if isinstance(text, ast.Constant)]
-                assert texts and len(texts) == len(node.args[:2]), f"{place}: both texts must be literals"
-                found.append(Sentence(place, str(texts[0]), str(texts[1]) if len(texts) > 1 else ""))
-    return tuple(found)
-
-
-def imported(tree: ast.Module) -> set[str]:
-    """Which of the two functions this module imports."""
-    names = {
-        alias.name for node in tree.body
-        if isinstance(node, ast.ImportFrom)
-        and (node.module or "").startswith(("orrery.kernel", "orrery.teaching.scenes.scene"))
-        for alias in node.names
-    }
-    return names & {"localized", "say"}
-
-
-def placeholders(form: str) -> set[str]:
-    return {name for _, name, _, _ in string.Formatter().parse(form) if name}
+def entries():
+    return translations.translated(translations.read())
 
 
 def has_words(form: str) -> bool:
     return re.search("[a-z]", re.sub(r"\{[^}]*\}", "", form)) is not None
 
 
-@pytest.mark.long
-def test_every_sentence_has_korean() -> None:
-    assert len(sentences()) > 1000
-    assert [each for each in sentences() if has_words(each.english) and not each.korean] == []
+def is_from(entry, folder):
+    return any(place.startswith(folder) for place, _ in entry.locations)
 
 
-@pytest.mark.integration
 def test_korean_is_korean_and_english_is_not() -> None:
     """Titles of scenes and of the atlas may be names, such as "kubelet"."""
-    worded = [each for each in sentences() if has_words(each.english)]
-    titles = [each for each in worded if each.place.startswith("teaching/scenes/") and not each.english.endswith(".")]
-    assert [each for each in worded if not HANGUL.search(each.korean) and each not in titles] == []
-    assert [each for each in sentences() if HANGUL.search(each.english)] == []
+    worded = [each for each in entries() if has_words(each.id)]
+    names = [each for each in worded if is_from(each, "teaching/scenes/") and not each.id.endswith(".")]
+    assert len(worded) > 1000
+    assert [each for each in worded if not HANGUL.search(each.string) and each not in names] == []
+    assert [each for each in entries() if HANGUL.search(each.id)] == []
 
 
-def test_each_term_has_one_translation_in_python() -> None:
+def test_korean_sentences_are_not_written_in_the_code() -> None:
+    found = [path for path in PACKAGE.rglob("*.py") if HANGUL.search(path.read_text("utf-8"))]
+    assert len(found) <= MOST_FILES_WITH_KOREAN, found
+
+
+def test_each_term_has_one_translation_in_the_catalogue() -> None:
     """The titles of atlas entries quote the lecture, so they may use its terms."""
     titles = {entry.title.korean for entry in ATLAS.values()}
     assert [other for other, _ in OTHER_WORDS if other in "\n".join(titles)] == []
-    ours = [each for each in sentences() if not ("/atlas/" in each.place and each.korean in titles)]
-    assert [(each.place, *wrong) for each in ours for wrong in wrong_terms(each.korean, each.english)] == []
+    ours = [each for each in entries() if not (is_from(each, "teaching/scenes/atlas/") and each.string in titles)]
+    assert [(each.id, *wrong) for each in ours for wrong in wrong_terms(each.string, each.id)] == []
 
 
 @pytest.mark.parametrize("files", [
@@ -115,22 +82,13 @@ def test_a_wrong_term_is_recognized_by_its_context(korean: str, english: str, te
     assert [term for _, term in wrong_terms(korean, english)] == terms
 
 
-def test_both_languages_have_the_same_placeholders() -> None:
-    translated = [each for each in sentences() if each.korean]
-    assert [each for each in translated if placeholders(each.korean) != placeholders(each.english)] == []
-
-
-def test_no_sentence_is_written_twice() -> None:
-    """An entry of the atlas may have the title of a scene, and a picture's label the words of an event."""
-    found = [each for each in sentences() if not each.place.startswith("teaching/scenes/")]
-    for in_pictures in (True, False):
-        texts = [each for each in found if each.place.startswith("teaching/pictures/") is in_pictures]
-        counted = Counter(each.english for each in texts)
-        assert [each for each in texts if counted[each.english] > 1] == []
+def test_the_product_shows_every_entry_of_the_catalogue() -> None:
+    shown = [(localized_as(each.context, each.id) if each.context else localized(each.id)).korean for each in entries()]
+    assert shown == [each.string for each in entries()], "the compiled catalogue is out of date: run `make setup`"
 
 
 def test_a_sentence_and_its_parts_are_translated() -> None:
-    sentence = localized("delayed: {reason}", "지연: {reason}", reason=localized("link cut", "링크가 끊김"))
+    sentence = localized("delayed: {reason}", reason=localized_as("why a message was dropped", "link cut"))
     assert sentence == "delayed: link cut"
     words = localize(sentence)
     assert not isinstance(words, str)
@@ -139,8 +97,70 @@ def test_a_sentence_and_its_parts_are_translated() -> None:
     assert localize("0/3 nodes are available", 10) == "0/3 nodes…"
 
 
+def test_a_context_selects_the_translation_and_survives_filling() -> None:
+    assert in_korean(localized("link cut").filled({})) == "링크 끊김"
+    assert in_korean(localized_as("why a message was dropped", "link cut").filled({})) == "링크가 끊김"
+
+
 def test_a_sentence_without_korean_is_shown_in_english() -> None:
-    """Plugins may have only English."""
     words = localize(localized("{count} GPUs are free", count=2))
     assert not isinstance(words, str)
     assert words.en == words.ko == "2 GPUs are free"
+
+
+def test_a_lecturers_text_is_not_looked_up_in_the_catalogue() -> None:
+    assert in_korean(LocalizedText.of("link cut", "{끊김}")) == "{끊김}"
+    assert in_korean(LocalizedText.of("link cut", "")) == "link cut"
+    assert in_korean(LocalizedText.of("", "")) == ""
+
+
+SOURCE = """
+from orrery.kernel import localized, localized_as
+
+KEPT = localized("{pod} is ready", pod=str(localized("a Pod")))
+OTHER = localized_as("button", "a Pod")
+REWORDED = localized("the node is not responding now")
+WRONG = localized("{count} nodes")
+progress.say("this is not translated")
+"""
+ENTRIES = {
+    "{pod} is ready": "{pod} 준비됨",
+    "a Pod": "Pod 하나",
+    "the node is not responding": "노드가 응답하지 않음",
+    "{count} nodes": "노드 {number}개",
+}
+
+
+@pytest.fixture
+def catalogue(tmp_path):
+    (tmp_path / "module.py").write_text(SOURCE)
+    text = "".join(f'msgid "{english}"\nmsgstr "{korean}"\n\n' for english, korean in ENTRIES.items())
+    (tmp_path / "ko.po").write_text(text, "utf-8")
+    return tmp_path / "ko.po"
+
+
+def problems_of(catalogue):
+    found = translations.problems(translations.extract(catalogue.parent), translations.read(catalogue))
+    return [(each.kind, each.message.context, each.message.id) for each in found]
+
+
+def test_missing_unused_and_mismatched_entries_are_listed(catalogue) -> None:
+    assert problems_of(catalogue) == [
+        ("missing", "button", "a Pod"),
+        ("missing", None, "the node is not responding now"),
+        ("unused", None, "the node is not responding"),
+        ("mismatched", None, "{count} nodes"),
+    ]
+
+
+def test_an_update_keeps_the_korean_of_a_reworded_sentence_as_a_draft(catalogue) -> None:
+    translations.update(translations.extract(catalogue.parent), catalogue)
+    draft = translations.read(catalogue).get("the node is not responding now")
+    assert (draft.string, draft.fuzzy) == ("노드가 응답하지 않음", True)
+    assert [kind for kind, _, _ in problems_of(catalogue)] == ["missing", "missing", "mismatched"]
+
+
+def test_a_sentence_that_is_not_a_literal_is_refused(tmp_path) -> None:
+    (tmp_path / "module.py").write_text('from orrery.kernel import localized\nlocalized(f"{1} Pods")')
+    with pytest.raises(click.ClickException, match=r"module\.py:2: give localized\(\) its text as a string literal"):
+        translations.extract(tmp_path)

@@ -14,7 +14,6 @@ NUMBERED = {
     "ARCH": 11, "API": 19, "ETCD": 19, "SCHED": 18, "CM": 17, "KLET": 18, "PROXY": 15, "RT": 13, "FLOW": 1, "SEC": 22,
     "RAFT": 12, "DATA": 12, "STATE": 18, "CONF": 1, "CMD": 9, "CLASS": 4,
 }
-HANGUL = re.compile("[가-힣]")
 
 
 def test_the_lecture_names_209_concepts() -> None:
@@ -36,11 +35,9 @@ def test_the_ids_of_a_group_have_one_prefix_and_are_sorted(group: tuple[object, 
 
 
 @pytest.mark.parametrize("entry_id", ATLAS)
-def test_an_entry_has_its_texts_in_both_languages_and_a_scene(entry_id: str) -> None:
+def test_an_entry_has_a_whole_sentence_and_a_scene(entry_id: str) -> None:
     item = ATLAS[entry_id]
-    assert HANGUL.search(item.text.korean) and item.text.korean.endswith((".", ")"))
-    assert not HANGUL.search(item.text + item.title)
-    assert item.title.korean and item.title and item.text.endswith((".", ")"))
+    assert item.text.endswith((".", ")")) and item.text.korean.endswith((".", ")"))
     assert item.scene in SCENES
 
 

@@ -12,7 +12,7 @@ from terminal_client import default_run
 
 from orrery.apiserver import RequestAuthorized
 from orrery.cluster import default_config, parse
-from orrery.kernel import SECOND, localized
+from orrery.kernel import SECOND, LocalizedText, localized
 from orrery.kernel.faults import FAULTS, Fault
 from orrery.machinery.objects import dig, pod_is_ready
 from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS, NODES, PODS
@@ -226,12 +226,9 @@ def test_a_write_succeeds_without_one_etcd_member_through_any_api_server(request
 
 
 @pytest.mark.parametrize("scene_id", SCENES)
-def test_every_text_exists_in_both_languages(scene_id: str) -> None:
+def test_a_scene_has_short_captions_and_checks_them(scene_id: str) -> None:
     scene = SCENES[scene_id]
     said = [scene.title, scene.text, *(step.text for step in scene.steps if isinstance(step, Say))]
-    for text in said:
-        assert HANGUL.search(text.korean), text
-        assert text.strip() and not HANGUL.search(text), text
     assert all(reading_s(text) < 10 for text in said[2:]), "a caption must be readable in ten seconds"
     assert sum(isinstance(step, Wait | Expect) for step in scene.steps) >= 3, "a scene must check what it describes"
 
@@ -347,7 +344,7 @@ def test_the_error_of_a_failed_scene_names_the_step() -> None:
 def test_time_pauses_until_each_caption_is_read() -> None:
     run, wall = default_run(SEED), WallClock()
     run.kernel.run_for(20 * SECOND)
-    texts = [localized(f"This is caption {number}.", f"자막 {number}입니다.") for number in (1, 2)]
+    texts = [LocalizedText.of(f"This is caption {number}.", f"자막 {number}입니다.") for number in (1, 2)]
     actions: list[float] = []
     player = ScenePlayer(_scene(
         Say(texts[0]), Wait("no time", lambda run: True), Say(texts[1]),
@@ -369,7 +366,7 @@ def test_time_pauses_until_each_caption_is_read() -> None:
 def test_a_presented_scene_waits_for_the_presenter_at_each_caption() -> None:
     run, wall = default_run(SEED), WallClock()
     run.kernel.run_for(20 * SECOND)
-    text = localized("It waits here.", "여기서 기다립니다.")
+    text = LocalizedText.of("It waits here.", "여기서 기다립니다.")
     done: list[int] = []
     player = ScenePlayer(
         _scene(Say(text), Do("it", lambda run: done.append(1)), Say(text)), run, wall.clock, presented=True

@@ -37,8 +37,6 @@ def missing_parts(kind: RemedyKind) -> list[str]:
         found.append("instead_of()")
     if (type(kind).apply is RemedyKind.apply) != (kind.name in ONLY_EXPLAIN):
         found.append("apply()")
-    if not kind.text.korean:
-        found.append("a Korean text")
     if f"`{kind.name}`" not in (ROOT / "docs/reference/explain.md").read_text():
         found.append("a place in the table of docs/reference/explain.md")
     if kind.text.form[0].isupper() or kind.text.form.endswith("."):

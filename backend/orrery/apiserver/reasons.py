@@ -16,37 +16,29 @@ from orrery.machinery.objects import Document
 from orrery.machinery.resource import Resource
 
 KEPT = 1024  # sentences: the same users send most requests
-NOT_LIMITED = localized(
-    "not limited: the request stays open as long as the client needs it", "제한 없음: 클라이언트가 끊을 때까지 유지"
-)
-FROM_CACHE = localized("from the watch cache", "watch 캐시에서 읽음")
-FROM_ETCD = localized("from etcd, using a linearizable read", "etcd에서 선형화 가능한 읽기로 읽음")
-_PATH = localized("a non-resource path served by the API server itself", "오브젝트가 아닌 API 서버 자체의 경로")
-_UNKNOWN = localized("no handler serves this path", "이 경로를 맡은 핸들러가 없음")
+NOT_LIMITED = localized("not limited: the request stays open as long as the client needs it")
+FROM_CACHE = localized("from the watch cache")
+FROM_ETCD = localized("from etcd, using a linearizable read")
+_PATH = localized("a non-resource path served by the API server itself")
+_UNKNOWN = localized("no handler serves this path")
 
 
 @lru_cache(maxsize=KEPT)
 def authenticated(method: str, user: User, acts_as: str) -> str:
     """Who the user is, and how that was proved. ``acts_as``: whom they impersonate, or their own name."""
-    text = localized(
-        '{method}: user "{name}", groups {groups}', '{method}: 사용자 "{name}", 그룹 {groups}',
-        method=method, name=user.name, groups=user.groups,
-    )
+    text = localized('{method}: user "{name}", groups {groups}', method=method, name=user.name, groups=user.groups)
     if acts_as == user.name:
         return text
-    return localized('{text}, acts as "{name}"', '{text}, "{name}" 사용자로 가장', text=text, name=acts_as)
+    return localized('{text}, acts as "{name}"', text=text, name=acts_as)
 
 
 @lru_cache(maxsize=KEPT)
 def seated(schema: str, level: str, waited_ns: int) -> str:
     """Where flow control has put a request."""
-    text = localized(
-        "FlowSchema {schema}, priority level {level}", "FlowSchema {schema}, 우선순위 레벨 {level}",
-        schema=schema, level=level,
-    )
+    text = localized("FlowSchema {schema}, priority level {level}", schema=schema, level=level)
     if not waited_ns:
         return text
-    return localized("{text}, waited {ms} ms", "{text}, {ms} ms 대기", text=text, ms=f"{waited_ns / MILLISECOND:.3g}")
+    return localized("{text}, waited {ms} ms", text=text, ms=f"{waited_ns / MILLISECOND:.3g}")
 
 
 def authorized(decision: AuthorizationDecision, modes: Sequence[str]) -> str:
@@ -54,22 +46,19 @@ def authorized(decision: AuthorizationDecision, modes: Sequence[str]) -> str:
     if decision.by == RBAC and decision.reason:
         return decision.reason
     if decision.by == MASTERS:
-        return localized("the group {group} has full access", "{group} 그룹은 모든 것이 허용됨", group=MASTERS)
-    text = localized("allowed by {mode}", "{mode}에서 허용", mode=decision.by)
+        return localized("the group {group} has full access", group=MASTERS)
+    text = localized("allowed by {mode}", mode=decision.by)
     if why := decision.reason or decision.rule:
         text = localized("{text}: {why}", text=text, why=why)
     before = modes[: modes.index(decision.by)] if decision.by in modes else ()
     if not before:
         return text
-    return localized("{text} (no opinion: {modes})", "{text} (의견 없음: {modes})", text=text, modes=before)
+    return localized("{text} (no opinion: {modes})", text=text, modes=before)
 
 
 def undecided(error: str) -> str:
     """Why authorization has failed with an error."""
-    return localized(
-        "no authorizer allows the request, and the webhook has failed: {error}",
-        "허용하는 권한 부여 방식이 없고 웹훅 호출은 실패함: {error}", error=error,
-    )
+    return localized("no authorizer allows the request, and the webhook has failed: {error}", error=error)
 
 
 def handler(info: RequestInfo, silent: Sequence[tuple[str, ...]]) -> str:
@@ -80,12 +69,11 @@ def handler(info: RequestInfo, silent: Sequence[tuple[str, ...]]) -> str:
         group_version = tuple(info.path.strip("/").split("/")[1:3])
         if group_version in silent:
             api = ".".join(reversed(group_version))
-            return localized("aggregation: the APIService {api}", "애그리게이션: APIService {api}", api=api)
+            return localized("aggregation: the APIService {api}", api=api)
         return _PATH if info.known else _UNKNOWN
     if resource.served_by is not None:
         return localized(
             "aggregation: the APIService {api} points to the Service {namespace}/{name}, port {port}",
-            "애그리게이션: APIService {api}에 따라 Service {namespace}/{name}의 {port}번 포트로 전달",
             api=f"{resource.version}.{resource.group}", namespace=resource.served_by[0], name=resource.served_by[1],
             port=resource.served_by[2],
         )
@@ -93,23 +81,19 @@ def handler(info: RequestInfo, silent: Sequence[tuple[str, ...]]) -> str:
         return _built_in(resource.api_version, info.qualified)
     text = localized(
         "custom resource: the CustomResourceDefinition {name}, version {version}",
-        "커스텀 리소스: CustomResourceDefinition {name}, 버전 {version}",
         name=resource.group_resource, version=resource.version,
     )
     stored = resource.custom.stored_version
     if stored == resource.api_version:
         return text
     if resource.custom.webhook is None:
-        return localized("{text}; stored as {stored}", "{text}. 저장은 {stored}", text=text, stored=stored)
-    return localized(
-        "{text}; converted by a webhook and stored as {stored}", "{text}. 저장은 {stored}, 웹훅이 변환",
-        text=text, stored=stored,
-    )
+        return localized("{text}; stored as {stored}", text=text, stored=stored)
+    return localized("{text}; converted by a webhook and stored as {stored}", text=text, stored=stored)
 
 
 @lru_cache(maxsize=KEPT)
 def _built_in(api_version: str, plural: str) -> str:
-    return localized("built in: {plural} of {api}", "내장 API: {api}의 {plural}", plural=plural, api=api_version)
+    return localized("built in: {plural} of {api}", plural=plural, api=api_version)
 
 
 def decoded(kind: CustomKind, sent: Document, pruned: Document) -> tuple[bool, str]:
@@ -117,10 +101,9 @@ def decoded(kind: CustomKind, sent: Document, pruned: Document) -> tuple[bool, s
     filled = dict(pruned)
     kind.fill(filled)
     dropped, defaults = list(_only_in(sent, pruned, "")), list(_only_in(filled, pruned, ""))
-    none = [localized("none", "없음")]
+    none = [localized("none")]
     return bool(dropped or defaults), localized(
         "unknown fields pruned: {dropped}; defaults set: {defaults}",
-        "제거한 알 수 없는 필드: {dropped}, 채운 기본값: {defaults}",
         dropped=dropped or none, defaults=defaults or none,
     )
 
@@ -139,17 +122,17 @@ def _only_in(one: Any, other: Any, path: str) -> Iterator[str]:
 
 def inserted(key: str, encrypted: str) -> str:
     """The condition of a creation in etcd. ``encrypted``: with what; "" if it is not."""
-    return _encrypted(localized("if {key} does not exist", "{key} 키가 없을 때만 저장", key=key), encrypted)
+    return _encrypted(localized("if {key} does not exist", key=key), encrypted)
 
 
 def replaced(revision: str, encrypted: str) -> str:
     """The condition of a change in etcd."""
-    text = localized("if still at revision {revision}", "리비전이 아직 {revision}일 때만 저장", revision=revision)
+    text = localized("if still at revision {revision}", revision=revision)
     return _encrypted(text, encrypted)
 
 
 def _encrypted(text: str, how: str) -> str:
-    return localized("{text}, encrypted with {how}", "{text}, 암호화: {how}", text=text, how=how) if how else text
+    return localized("{text}, encrypted with {how}", text=text, how=how) if how else text
 
 
 def valid(resource: Resource) -> str:
@@ -158,12 +141,10 @@ def valid(resource: Resource) -> str:
     if kind is None:
         return _valid(f"{resource.api_version} {resource.kind}")
     if kind.has_rules:
-        return localized(
-            "matches the schema and the CEL rules of {kind}", "{kind}의 스키마와 CEL 규칙을 만족", kind=kind.kind
-        )
-    return localized("matches the schema of {kind}", "{kind}의 스키마를 만족", kind=kind.kind)
+        return localized("matches the schema and the CEL rules of {kind}", kind=kind.kind)
+    return localized("matches the schema of {kind}", kind=kind.kind)
 
 
 @lru_cache(maxsize=KEPT)
 def _valid(kind: str) -> str:
-    return localized("a valid {kind}", "올바른 {kind}", kind=kind)
+    return localized("a valid {kind}", kind=kind)

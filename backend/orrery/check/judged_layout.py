@@ -22,11 +22,9 @@ _EXPORTER = re.compile(r"(node|blackbox|snmp|statsd|prometheus|metrics).*[-_]exp
 CONTROLLER = re.compile(r"controller|operator|leader-elect")
 _ADDED_LATER = localized(
     "it relies on a label or port that is not in its Pods' template, and nothing adds that to new Pods here",
-    "Pod 템플릿에 없는 레이블이나 포트에 의존하는데, 여기에서는 새 Pod에 그것이 추가되지 않습니다",
 )
 _SEPARATE_MEMBER = localized(
     "it stands for one member of a store that is split over several workloads, whose quorum the check cannot judge",
-    "여러 워크로드로 나뉜 저장소의 한 멤버이며, 그 쿼럼은 판단할 수 없습니다",
 )
 
 

@@ -24,7 +24,6 @@ from orrery.run.trials.forks import CopyLost
 
 _TOO_LARGE = localized(
     "This check needs more memory than is available here. Check fewer files, or run orrery check in a terminal.",
-    "검사에 필요한 메모리가 한도를 넘습니다. 파일의 일부만 검사하거나 터미널에서 orrery check를 실행하세요.",
 )
 
 
@@ -47,8 +46,7 @@ def answer_check(body: str | bytes, copier: Copier, epoch_s: int, send: Callable
         problem = _TOO_LARGE
     except Exception as error:
         problem = localized(
-            "The check failed with an internal error ({error}). Please report it.",
-            "Orrery 자체의 오류로 검사가 끝났습니다({error}). 이 문제를 알려 주세요.", error=repr(error)[:300],
+            "The check failed with an internal error ({error}). Please report it.", error=repr(error)[:300],
         )
     else:
         return

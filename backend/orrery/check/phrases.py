@@ -8,9 +8,9 @@ from orrery.run.words.durations import MINUTES, SECONDS
 
 NAMED = 5  # of a long list
 KIND_TITLES: dict[FailureKind, str] = {
-    "lose-node": localized("lose a node", "노드 손실"), "lose-zone": localized("lose a zone", "존 손실"),
-    "drain": localized("drain a node", "노드 드레인"), "upgrade": localized("upgrade", "업그레이드"),
-    "rollout": localized("rollout", "롤아웃"),
+    "lose-node": localized("lose a node"), "lose-zone": localized("lose a zone"),
+    "drain": localized("drain a node"), "upgrade": localized("upgrade"),
+    "rollout": localized("rollout"),
 }
 
 
@@ -18,7 +18,7 @@ def few(names: Sequence[str], most: int = NAMED) -> str:
     """Joins the first few names and counts the rest."""
     if len(names) <= most + 1:
         return ", ".join(names)
-    return localized("{names} and {more} more", "{names} 외 {more}개", names=names[:most], more=len(names) - most)
+    return localized("{names} and {more} more", names=names[:most], more=len(names) - most)
 
 
 def kind_and_name(key: str) -> str:
@@ -41,18 +41,15 @@ def duration_text(span_ns: int) -> str:
 def failure_text(failure: TrialFailure) -> str:
     """Describes a failure in a clause that can follow "when"."""
     if failure.kind == "lose-node":
-        return localized("node {name} is lost", "{name} 노드 손실", name=failure.name)
+        return localized("node {name} is lost", name=failure.name)
     if failure.kind == "lose-zone":
-        return localized("zone {name} is lost", "{name} 존 손실", name=failure.name)
+        return localized("zone {name} is lost", name=failure.name)
     if failure.kind == "drain":
-        return localized("node {name} is drained", "{name} 노드 드레인", name=failure.name)
+        return localized("node {name} is drained", name=failure.name)
     if failure.kind == "rollout":
-        return localized("{name} is rolled out", "{name} 롤아웃", name=short_name(failure.name))
+        return localized("{name} is rolled out", name=short_name(failure.name))
     if failure.is_beginning:
-        return localized(
-            "an upgrade drains the nodes {names} one after another", "업그레이드가 {names} 노드를 연달아 처리",
-            names=few(failure.targets)
-        )
+        return localized("an upgrade drains the nodes {names} one after another", names=few(failure.targets))
     if failure.is_in_place:
-        return localized("the nodes are upgraded in place", "노드 제자리 업그레이드")
-    return localized("the nodes are replaced in turn", "노드 순차 교체")
+        return localized("the nodes are upgraded in place")
+    return localized("the nodes are replaced in turn")

@@ -38,7 +38,7 @@ def check(
     def on_outcome(number: int, outcome: FailureOutcome, done: int, planned: int) -> None:
         say(localized(
             "placement {number} of {count}: {done} of {planned} failures",
-            "배치 {number}/{count}: 장애 {planned}개 중 {done}개", number=number, count=count, done=done,
+            number=number, count=count, done=done,
             planned=planned,
         ))
         if not told:
@@ -50,10 +50,7 @@ def check(
                 on_first(told[0])
 
     for number in range(1, count + 1):
-        say(localized(
-            "placement {number} of {count}: starting the Pods", "배치 {number}/{count}: Pod 시작 중",
-            number=number, count=count,
-        ))
+        say(localized("placement {number} of {count}: starting the Pods", number=number, count=count))
         clusters[number] = (
             settle_first_placement(application, shortcuts=options.shortcuts) if number == 1
             else SettledCluster(Recipe(application, number, options.shortcuts))

@@ -8,7 +8,7 @@ from orrery.check.causes import NOT_CHECKED, SEVERITIES, gate_of
 from orrery.check.input.places import CoverageEntry, FilePlace, UncheckedPart
 from orrery.check.phrases import duration_text, short_name
 from orrery.check.settled_cluster import ClusterChange
-from orrery.kernel import SECOND, localized
+from orrery.kernel import SECOND, localized, localized_as
 from orrery.records.checks import MOST_SKIPPED_S, EffectState, Severity
 from orrery.run.trials.failures import FailureKind, TrialFailure
 from orrery.run.trials.outcome import OutageStretch
@@ -17,7 +17,7 @@ BaselineStatus = Literal["new", "worse", "known"]
 
 JSON_FORMAT = "check/1"
 EXIT_PASSED, EXIT_FAILED, EXIT_NOTHING_CHECKED = 0, 1, 2
-_BUT_FOR_OTHERS = localized("the remaining outages have other causes", "다른 원인만 남음")
+_BUT_FOR_OTHERS = localized("the remaining outages have other causes")
 _LEAD_S = 45  # before an outage: more than a grace period, and less than the wait for a new machine
 
 
@@ -38,15 +38,15 @@ class OutageEffect(NamedTuple):
         """Returns the first half of the description, such as "down"."""
         because = short_name(self.because)
         if self.state in ("needs", "unknown", "stand-in") and self.because:
-            return localized("needs {name}", "{name} 필요", name=because)
+            return localized("needs {name}", name=because)
         if self.span_ns is None and self.state in ("down", "partly"):
-            lasting = localized("stays down", "계속 중단"), localized("stays partly down", "계속 일부 실패")
+            lasting = localized("stays down"), localized("stays partly down")
             return lasting[self.state == "partly"]
         return {
-            "ok": localized("ok", "정상"), "not-tried": localized("not tried", "시도하지 않음"),
-            "partly": localized("partly", "일부 실패"), "ends": localized("ends in", "완료"),
-            "stuck": localized("never", "끝나지"), "down": localized("down", "중단"),
-            "stand-in": localized("stand-in", "대체 프로그램"),
+            "ok": localized("ok"), "not-tried": localized("not tried"),
+            "partly": localized("partly"), "ends": localized("ends in"),
+            "stuck": localized("never"), "down": localized_as("report of a check", "down"),
+            "stand-in": localized("stand-in"),
         }[self.state]
 
     @property
@@ -55,9 +55,9 @@ class OutageEffect(NamedTuple):
         if self.state in ("ok", "not-tried"):
             return ""
         if self.state in ("stuck", "unknown", "stand-in"):
-            return localized("ends", "않음") if self.state == "stuck" else localized("(not checked)", "(검사하지 않음)")
+            return localized("ends") if self.state == "stuck" else localized("(not checked)")
         if self.span_ns is None:
-            return localized("(stays down)", "(계속 중단)") if self.state == "needs" else ""
+            return localized("(stays down)") if self.state == "needs" else ""
         span = duration_text(self.span_ns)
         return localized("{span} ×{times}", span=span, times=self.times) if self.times > 1 else span
 

@@ -33,10 +33,7 @@ def next_worker(cluster: Cluster, zone: str) -> WorkerConfig:
     _check_limits(cluster)
     zones = [*dict.fromkeys(map(zone_of, cluster.workers))]
     if zone and zone not in zones:
-        raise ValueError(localized(
-            "there is no zone '{zone}': omit the zone, or use an existing one",
-            "{zone} 존이 없습니다. 존을 생략하거나 워커가 있는 존을 지정하세요.", zone=zone[:63],
-        ))
+        raise ValueError(localized("there is no zone '{zone}': omit the zone, or use an existing one", zone=zone[:63]))
     zone, hosts = zone or min(zones, key=lambda each: _rank(cluster, each)), cluster.kernel.hosts
     model = min(
         (each for each in cluster.workers if zone_of(each) == zone),
@@ -51,15 +48,9 @@ def next_worker(cluster: Cluster, zone: str) -> WorkerConfig:
 
 def _check_limits(cluster: Cluster) -> None:
     if len(cluster.present_workers) >= MAX_WORKERS:
-        raise ValueError(localized(
-            "a cluster can have at most {count} workers: remove one first",
-            "클러스터의 워커는 최대 {count}대입니다. 먼저 하나를 제거하세요.", count=MAX_WORKERS,
-        ))
+        raise ValueError(localized("a cluster can have at most {count} workers: remove one first", count=MAX_WORKERS))
     if len(cluster.joined) >= MOST_JOINED:
-        raise ValueError(localized(
-            "a run can add at most {count} workers: start a new run",
-            "한 실행에서 추가할 수 있는 워커는 최대 {count}대입니다. 새 실행을 시작하세요.", count=MOST_JOINED,
-        ))
+        raise ValueError(localized("a run can add at most {count} workers: start a new run", count=MOST_JOINED))
 
 
 def _rank(cluster: Cluster, zone: str) -> tuple[bool, int]:
@@ -87,7 +78,4 @@ def free_subnets(cluster: Cluster) -> PodSubnets:
     for name, node in nodes.items():
         if node.host.deleted:
             return PodSubnets(str(node.pods), node.machine.pod_cidr_ipv6, name)
-    raise ValueError(localized(
-        "the Pod subnet has no room for another node; choose a larger network.podSubnet",
-        "Pod 서브넷에 노드를 더 넣을 공간이 없습니다. network.podSubnet을 더 크게 지정하세요.",
-    ))
+    raise ValueError(localized("the Pod subnet has no room for another node; choose a larger network.podSubnet"))

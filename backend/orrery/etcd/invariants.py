@@ -1,6 +1,6 @@
 """Raft's five safety properties, checked on the trace.
 
-Subscribe `RaftInvariants.observe` to a run's trace; it passes what the events show to `orrery.raft.checkers`. Members
+Subscribe `RaftInvariants.observe` to a run's trace; it passes what the events show to the `raft_checkers`. Members
 that start from a restored snapshot form a new group with a new log, which is checked separately.
 """
 
@@ -9,8 +9,8 @@ from __future__ import annotations
 from typing import Literal
 
 from orrery.etcd.events import EtcdRestored, RaftLogChanged, RaftSnapshotInstalled, RaftStateChanged
+from orrery.etcd.raft_checkers import PROPERTIES, RaftCheckers, Violation
 from orrery.kernel import ProcessStarted, TraceEvent
-from orrery.raft.checkers import PROPERTIES, RaftCheckers, Violation
 
 
 class RestoredClusters:

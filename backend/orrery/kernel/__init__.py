@@ -41,7 +41,7 @@ from orrery.kernel.host import Host
 from orrery.kernel.inbox import Inbox, Input
 from orrery.kernel.kernel import DEFAULT_EPOCH_S, Kernel, Spinning, Timer
 from orrery.kernel.link import Link, LinkProfile
-from orrery.kernel.localized import LocalizedText, Part, error_message, fill, in_korean, localized
+from orrery.kernel.localized import LocalizedText, Part, error_message, fill, in_korean, localized, localized_as
 from orrery.kernel.network import (
     Address,
     ConnectionRefused,
@@ -85,7 +85,7 @@ __all__ = [
     "ProcessResumed", "ProcessStarted", "Queue", "QueueEmpty", "RandomStream", "Reply", "RpcError", "RpcFailure",
     "LocalizedText", "Spinning", "Stream", "StreamEnded", "Task", "TaskGroup", "TimeoutExpired", "Timer", "Trace",
     "TraceEvent", "Unreachable", "encode", "error_message", "event", "fill", "in_korean", "localized", "relay",
-    "sleep",
+    "localized_as", "sleep",
     "timeout",
     "FaultDesk", "Said", "said",
 ]

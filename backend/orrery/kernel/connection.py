@@ -19,8 +19,8 @@ RTO_FIRST_NS = 200 * MILLISECOND  # the minimum retransmission timeout of Linux
 MAX_RTO_NS = 8 * SECOND
 GIVE_UP_NS = 60 * SECOND  # TCP_USER_TIMEOUT: the connection ends if data is not acknowledged within this time
 
-_WAITS = localized("queued behind a lost message", "앞선 메시지가 유실되어 대기")
-_CLOSED = localized("connection closed", "연결이 닫혀 있음")
+_WAITS = localized("queued behind a lost message")
+_CLOSED = localized("connection closed")
 
 
 class Certificate(NamedTuple):
@@ -125,7 +125,7 @@ class End:
         """Close the connection; the other side notices after all earlier frames."""
         if self.open:
             self.transmit("tcp", "FIN", None, part="fin", quiet=True)
-            self._discard(localized("closed", "연결을 닫음"))
+            self._discard(localized("closed"))
 
     def abandon(self, *, silent: bool) -> None:
         """The process ended. Its operating system resets the connection, unless the host is down too (`silent`)."""
@@ -135,7 +135,7 @@ class End:
             network = self._network
             reset = network.make(self.process.id, self.peer.process.id, "tcp", "RST", None, True, "reset")
             network.post(self.process.host, self.peer.process.host, reset, self.peer._on_reset)
-        self._discard(localized("process ended", "프로세스가 종료됨"))
+        self._discard(localized("process ended"))
 
     @property
     def link(self) -> Link:
@@ -189,7 +189,7 @@ class End:
             return
         self._network.trace_received(message)
         if message.part == "fin":
-            self._ended(localized("closed by the peer", "상대가 연결을 닫음"), "EOF")
+            self._ended(localized("closed by the peer"), "EOF")
             return
         try:  # as Process.guard does
             self.on_frame(message)
@@ -205,7 +205,7 @@ class End:
 
     def _on_reset(self, reset: Message, host: Any) -> None:
         self._network.trace_received(reset)
-        self._ended(localized("connection reset by peer", "상대가 연결을 끊음"), "connection reset by peer")
+        self._ended(localized("connection reset by peer"), "connection reset by peer")
 
     def _ended(self, reason: str, error: str) -> None:
         """`reason` is shown on the page; `error` is the operating system's error for the process."""
@@ -272,11 +272,11 @@ class End:
             backlog, self._backlog = self._backlog, []
             for message in backlog:
                 arrives_ns = self._arrival_ns(network.latency_ns(link))
-                self._delayed(message, localized("retransmitted", "다시 보냄"), arrives_ns)
+                self._delayed(message, localized("retransmitted"), arrives_ns)
                 kernel.push(arrives_ns - kernel.now_ns, self._arrive, message)
         elif kernel.now_ns - self._stalled_since_ns >= GIVE_UP_NS:
             kernel.fault_causes.no_message_from(self)
-            self._ended(localized("connection timed out", "연결 타임아웃"), "connection timed out")
+            self._ended(localized("connection timed out"), "connection timed out")
         else:
             self._rto_ns = min(2 * self._rto_ns, MAX_RTO_NS)
             kernel.push(self._rto_ns, self._retry, None)

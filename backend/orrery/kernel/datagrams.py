@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from orrery.kernel.network import Address, Network
     from orrery.kernel.process import Process
 
-_NOTHING_LISTENS = localized("nothing is listening", "듣는 프로세스가 없음")
+_NOTHING_LISTENS = localized("nothing is listening")
 
 
 class DatagramSender:

@@ -137,7 +137,7 @@ class Host:
         while self.on_crash:
             self.on_crash.pop(0)(self.name)
         for process in list(self.processes.values()):
-            process.end(localized("power lost", "전원이 꺼짐"), silent=True)
+            process.end(localized("power lost"), silent=True)
         self.kernel.cause = cause
         self.listeners.clear()
         self.disk.lose_unsynced()

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from orrery.kernel.localized import LocalizedText, localized
+from orrery.kernel.localized import LocalizedText, localized, localized_as
 from orrery.kernel.units import MICROSECOND, MILLISECOND
 
 
@@ -18,9 +18,9 @@ LOOPBACK = LinkProfile(latency_ns=20 * MICROSECOND, jitter_ns=10 * MICROSECOND)
 OUTSIDE = LinkProfile(latency_ns=12 * MILLISECOND, jitter_ns=3 * MILLISECOND)
 
 
-LINK_CUT = localized("link cut", "링크가 끊김")
-LOST = localized("lost", "전송 중 유실")
-HOST_DOWN = localized("host down", "호스트가 꺼짐")
+LINK_CUT = localized_as("why a message was dropped", "link cut")
+LOST = localized_as("why a message was dropped", "lost")
+HOST_DOWN = localized("host down")
 
 
 @dataclass(slots=True)

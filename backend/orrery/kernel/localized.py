@@ -1,31 +1,40 @@
 """Sentences for people, in English and Korean.
 
-Write a sentence where it arises, in both languages: `localized("{count} Pods", "Pod {count}개", count=3)` is the string
-"3 Pods", which knows its Korean. Output of Kubernetes, etcd or kubectl is not translated: it is a plain string.
-
-In Korean, the page chooses between the particles of a pair such as "{pod}(을/를)". Titles in lists end in a noun
-(시작됨, 연결 끊김); error messages are whole sentences. A test lists sentences without Korean.
+Write a sentence in English where it arises: `localized("{count} Pods", count=3)` is the string "3 Pods". Its Korean
+comes from the gettext catalogue `translations/ko.po`, and a sentence that is missing there is shown in English. Output
+of Kubernetes, etcd or kubectl is not translated: it is a plain string.
 """
 
 from collections.abc import Mapping, Sequence
+from functools import cache
+from gettext import GNUTranslations
+from pathlib import Path
 
 Part = str | int | float | Sequence[str]
+
+COMPILED_CATALOGUE = Path(__file__).parents[1] / "translations" / "ko.mo"  # the build makes it from ko.po
 
 
 class LocalizedText(str):
     """An English sentence that knows its Korean."""
 
-    __slots__ = ("form", "korean", "parts")
+    __slots__ = ("_context", "_own_korean", "form", "parts")
     form: str
-    korean: str
     parts: dict[str, Part]
+    _context: str
+    _own_korean: str | None
 
     @classmethod
     def of(cls, english: str, korean: str) -> LocalizedText:
-        """A text that was derived from a sentence in each language."""
-        text = cls(english)
-        text.form, text.korean, text.parts = english, korean, {}
-        return text
+        """Make a text that is not in the catalogue, such as a lecturer's, or one that was derived from a sentence."""
+        return _sentence(english, {}, own_korean=korean)
+
+    @property
+    def korean(self) -> str:
+        """The Korean form, with its placeholders."""
+        if self._own_korean is not None:
+            return self._own_korean or self.form
+        return _catalogue().pgettext(self._context, self.form) if self._context else _catalogue().gettext(self.form)
 
     def to_trace(self) -> str:
         """The English alone, as traces have it."""
@@ -33,17 +42,33 @@ class LocalizedText(str):
 
     def filled(self, parts: Mapping[str, Part]) -> LocalizedText:
         """The same sentence with other parts."""
-        return localized(self.form, self.korean, **parts)
+        return _sentence(self.form, dict(parts), self._context, self._own_korean)
 
 
-def localized(form: str, korean: str = "", /, **parts: Part) -> LocalizedText:
-    """Fill in a sentence. Both texts must be literals, so that the test can find them. Without Korean, which only
-    plugins and forms without words leave out, the English is shown in both languages."""
+def localized(form: str, /, **parts: Part) -> LocalizedText:
+    """Fill in a sentence. `form` must be a literal, so that `make translations` can find it."""
+    return _sentence(form, parts)
+
+
+def localized_as(context: str, form: str, /, **parts: Part) -> LocalizedText:
+    """Fill in a sentence whose English is also used elsewhere with another translation. `context` names this use."""
+    return _sentence(form, parts, context)
+
+
+def _sentence(form: str, parts: dict[str, Part], context: str = "", own_korean: str | None = None) -> LocalizedText:
     sentence = LocalizedText(fill(form, parts))
     sentence.form = form
-    sentence.korean = korean
     sentence.parts = parts
+    sentence._context = context
+    sentence._own_korean = own_korean
     return sentence
+
+
+@cache
+def _catalogue() -> GNUTranslations:
+    """Read the catalogue when the first sentence is translated. Most commands never need it."""
+    with COMPILED_CATALOGUE.open("rb") as file:
+        return GNUTranslations(file)
 
 
 def fill(form: str, parts: Mapping[str, Part]) -> str:
@@ -64,7 +89,7 @@ def in_korean(text: str) -> str:
         else [in_korean(one) for one in part]
         for name, part in text.parts.items()
     }
-    return fill(text.korean or text.form, parts)
+    return fill(text.korean, parts)
 
 
 def error_message(error: Exception) -> str:

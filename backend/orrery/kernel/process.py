@@ -36,7 +36,7 @@ BACKOFF_FORGOTTEN_NS = 10 * MINUTE
 
 MAX_OUTPUT = 2_000  # lines of output that are kept
 
-EXITED = localized("exited", "스스로 종료")
+EXITED = localized("exited")
 
 _TASKS_BEFORE_SWEEP = 64
 
@@ -234,14 +234,14 @@ class Process:
 
     def restart(self) -> None:
         if self.alive:
-            self.end(localized("restarted", "재시작"))
+            self.end(localized("restarted"))
         self.start()
 
     def crash(self) -> None:
         """End the process and keep it down until `start`."""
         if self.alive or self._restart is not None:
             self.kept_down = True
-            self.end(localized("killed", "강제 종료"), crashed=True)
+            self.end(localized("killed"), crashed=True)
 
     def hang(self) -> None:
         """Stop it like SIGSTOP: everything due waits until `resume`."""

@@ -29,7 +29,7 @@ def printable(text: str) -> str:
 def ignored_line(program: str, names: Iterable[str]) -> LocalizedText:
     return localized(
         "{program} ignores these settings (not simulated, or misspelt): {names}",
-        "{program}에서 효과가 없는 설정(시뮬레이션하지 않거나 철자가 틀림): {names}", program=program,
+        program=program,
         names=", ".join(names),
     )
 

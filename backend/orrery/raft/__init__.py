@@ -76,7 +76,7 @@ pre-vote makes them refuse while they hear their leader. Members have no priorit
 The timings are etcd's defaults: a heartbeat every 100 ms, and an election timeout drawn from 1000-2000 ms. timing.py
 says which other settings are unstable.
 
-`checkers.py` checks the safety properties of the paper's figure 3 from the outside.
+`orrery.etcd.raft_checkers` checks the safety properties of the paper's figure 3 from the outside.
 
 Nothing here waits, and the package imports only the standard library.
 """

@@ -26,25 +26,16 @@ OPEN, (EXAM, WHOLE_RUN, PICTURES, WHY, FAULTS, REVIEW) = Lock.OPEN, Lock
 UNDECLARED = EXAM | PICTURES | WHY
 
 _REFUSALS = {
-    EXAM: localized(
-        "during an exam, only the exam's tasks and their terminals are available",
-        "시험 중에는 시험 과제와 그 터미널만 쓸 수 있습니다.",
-    ),
+    EXAM: localized("during an exam, only the exam's tasks and their terminals are available"),
     REVIEW: localized(
         "this is a task of your lecturer's exam, so it stays closed after your sitting: ask your lecturer about it",
-        "강사가 출제한 시험의 과제라서 시험이 끝난 뒤에도 열리지 않습니다. 강사에게 문의하세요.",
     ),
-    WHOLE_RUN: localized(
-        "in a class, an exercise cannot be shared as a run: use 'Hand in' to save your work",
-        "수업에서는 실습을 실행 파일로 공유할 수 없습니다. 작업을 저장하려면 '제출'을 누르세요.",
-    ),
+    WHOLE_RUN: localized("in a class, an exercise cannot be shared as a run: use 'Hand in' to save your work"),
     PICTURES: localized(
         "opening the pictures counts as a hint in this exercise: unlock them in the exercise panel first",
-        "이 실습에서는 그림이 힌트로 계산됩니다. 먼저 실습 패널에서 이 도움을 받으세요.",
     ),
     WHY | FAULTS: localized(
         "this reveals a cause or a fix, which counts as a hint in this exercise: unlock “Why?” first",
-        "원인이나 해결 방법을 알려 주는 기능이라 이 실습에서는 힌트로 계산됩니다. 먼저 '왜?' 도움을 받으세요.",
     ),
 }
 

@@ -72,15 +72,12 @@ class RunDocument(Model):
         except (ValidationError, ConfigError) as error:
             raise RunError(localized(
                 "the run's configuration is not valid: {error}",
-                "실행의 클러스터 설정이 올바르지 않습니다. {error}",
                 error=first_error(error) if isinstance(error, ValidationError) else str(error),
             )) from None
         for file in missing(config.scheduler_plugins):
             raise RunError(localized(
                 "this run uses a scheduler plugin from {file} (sha256 {sha}…). Run files do not include plugins, so "
                 "start orrery with --scheduler-plugin and the plugin's path",
-                "이 실행에는 {file}의 스케줄러 플러그인이 필요합니다(sha256 {sha}…). orrery를 --scheduler-plugin에 그 "
-                "파일을 주고 시작하세요.",
                 file=file.name, sha=file.sha256[:12],
             ))
         return config
@@ -138,14 +135,9 @@ def difference(document: RunDocument, replayed: ReplayResult) -> str:
         return localized(
             "this run was saved by another release of Orrery ({version}): the same actions happen at the same times, "
             "but the result may differ. {placements}",
-            "다른 Orrery 버전({version})에서 저장한 실행입니다. 같은 시각에 같은 작업을 하지만 결과는 다를 수 "
-            "있습니다. {placements}",
             version=document.version, placements=restoring_result(replayed.recorded, replayed.not_restored),
         )
-    return localized(
-        "replaying this run no longer produces the saved digest: the run file may have been changed",
-        "저장했을 때와 다이제스트가 다릅니다. 파일이 바뀌었을 수 있습니다.",
-    )
+    return localized("replaying this run no longer produces the saved digest: the run file may have been changed")
 
 
 def new_run(seed: int, config: ClusterConfig, epoch_s: int, name: str = "") -> RunDocument:
@@ -190,7 +182,7 @@ def read_run(text: str) -> RunDocument:
 
 
 def _not_a_run(error: str) -> RunError:
-    return RunError(localized("this is not a run file: {error}", "실행 파일이 아닙니다. {error}", error=error))
+    return RunError(localized("this is not a run file: {error}", error=error))
 
 
 def inflated(code: str) -> bytes:
@@ -199,15 +191,9 @@ def inflated(code: str) -> bytes:
         inflater = zlib.decompressobj()
         data = inflater.decompress(packed, MAX_TEXT)
     except (binascii.Error, ValueError, zlib.error):
-        raise RunError(localized(
-            "this is not a valid run link: it may have been cut short",
-            "실행 링크가 아닙니다. 중간이 잘렸을 수 있습니다.",
-        )) from None
+        raise RunError(localized("this is not a valid run link: it may have been cut short")) from None
     if not inflater.eof:
-        raise RunError(localized(
-            "this is not a valid run link: it may have been cut short, or it may be too large",
-            "실행 링크가 아닙니다. 중간이 잘렸거나 너무 큽니다.",
-        ))
+        raise RunError(localized("this is not a valid run link: it may have been cut short, or it may be too large"))
     return data
 
 

@@ -37,16 +37,12 @@ class RunPlacements(Model):
 def restoring_result(recorded: int, missed: Sequence[Choice]) -> str:
     """Returns a sentence about a replay that had to restore so many placements, and has missed these."""
     if not recorded:
-        return localized(
-            "It does not record where its Pods were placed, so they may be on other nodes",
-            "Pod가 배치된 노드가 기록되어 있지 않아 다른 노드에 배치되었을 수 있습니다.",
-        )
+        return localized("It does not record where its Pods were placed, so they may be on other nodes")
     if not missed:
-        return localized("All its recorded Pod placements were restored", "기록된 Pod 배치는 모두 복원했습니다.")
+        return localized("All its recorded Pod placements were restored")
     first = missed[0]
     return localized(
         "{count} of its placements could not be restored, beginning with the Pod {pod}, which went to {node} at "
         "{time} s",
-        "배치 {count}개는 복원하지 못했습니다. 첫 번째는 {time}초에 {node}에 배치되었던 Pod {pod}입니다.",
         count=len(missed), pod=first.family[:LONGEST_NAME], node=first.value[:LONGEST_NAME], time=first.time_s,
     )

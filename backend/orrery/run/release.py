@@ -19,6 +19,7 @@ PACKAGES = (
 # Those that cannot change the recording of a lesson's section; all others can.
 ABOVE_RECORDINGS = ("bench", "cli", "server", "site")
 SOURCE, DATA = (".py", ".yaml"), (".txt", ".gz")
+CATALOGUE = "translations/ko.po"  # terminal commands print Korean too
 STAMP = "release.txt"  # has both answers in a static site, which has no source
 HOME = Path(orrery.__file__).parent
 
@@ -40,10 +41,10 @@ def recording_release() -> str:
 
 def _hash_of(packages: Sequence[str], suffixes: tuple[str, ...]) -> str:
     found = sha256()
-    for package in packages:
-        for path in _files_in(package, suffixes):
-            with open(f"{HOME}/{path}", "rb", buffering=0) as file:
-                found.update(path.encode() + b"\0" + file.read().replace(b"\r\n", b"\n"))
+    sources = [path for package in packages for path in _files_in(package, suffixes)]
+    for path in (*sources, CATALOGUE):
+        with open(f"{HOME}/{path}", "rb", buffering=0) as file:
+            found.update(path.encode() + b"\0" + file.read().replace(b"\r\n", b"\n"))
     return f"{orrery.__version__}+{found.hexdigest()[:12]}"
 
 

@@ -63,9 +63,7 @@ def read_copy[T](path: Path, parse: Callable[[bytes], T]) -> T | None:
 
 def restored_from_copy(name: str) -> str:
     return localized(
-        "the run's {name} file was damaged and has been restored from its copy: nothing is missing",
-        "실행의 {name} 파일이 손상되어 사본으로 복구했습니다. 잃은 내용은 없습니다.",
-        name=name,
+        "the run's {name} file was damaged and has been restored from its copy: nothing is missing", name=name,
     )
 
 
@@ -78,5 +76,5 @@ def clock_text(time_ns: int) -> str:
 def joined(*sentences: str) -> str:
     """Several sentences as one text in both languages, without empty ones and repetitions."""
     found = [*dict.fromkeys(filter(None, sentences))] or [""]
-    return reduce(lambda first, second: localized("{first}; {second}", "{first} {second}", first=first, second=second),
+    return reduce(lambda first, second: localized("{first}; {second}", first=first, second=second),
                   found)

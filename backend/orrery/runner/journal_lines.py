@@ -31,7 +31,7 @@ class JournalLine(NamedTuple):
     kind: str = ""
 
     def name(self) -> str:
-        return localized("'{kind}' at {time}", "{time}의 {kind} 작업", kind=self.kind, time=clock_text(self.time_ns))
+        return localized("'{kind}' at {time}", kind=self.kind, time=clock_text(self.time_ns))
 
 
 class JournalGap(NamedTuple):
@@ -43,13 +43,12 @@ class JournalGap(NamedTuple):
     def place(self) -> str:
         if self.before is not None and self.after is not None:
             return localized(
-                "the damage is between {before} and {after}", "{before}과 {after} 사이가 손상되었습니다.",
-                before=self.before.name(), after=self.after.name(),
+                "the damage is between {before} and {after}", before=self.before.name(), after=self.after.name(),
             )
         if self.before is not None:
-            return localized("the damage is after {before}", "{before} 뒤가 손상되었습니다.", before=self.before.name())
+            return localized("the damage is after {before}", before=self.before.name())
         if self.after is not None:
-            return localized("the damage is before {after}", "{after} 앞이 손상되었습니다.", after=self.after.name())
+            return localized("the damage is before {after}", after=self.after.name())
         return ""
 
 
@@ -68,25 +67,20 @@ class JournalSummary(NamedTuple):
         if not self.lost:
             return ""
         more = self.lost - self.unplaced - len(self.gaps)
-        further = localized("other damaged sections: {count}", "손상된 곳이 {count}군데 더 있습니다.", count=more)
+        further = localized("other damaged sections: {count}", count=more)
         return joined(
             self._amount(), *(gap.place() for gap in self.gaps), further if more else "", self._unknown_place(),
-            localized(
-                "the run continues without the lost actions, so its result may differ from the recording",
-                "잃은 작업 없이 이어 가므로 결과가 기록과 다를 수 있습니다.",
-            ),
+            localized("the run continues without the lost actions, so its result may differ from the recording"),
         )
 
     def _amount(self) -> str:
         if self.gaps:
             return localized(
                 "the run's journal is damaged: {lost} of {total} actions cannot be read",
-                "실행의 저널이 손상되어 작업 {total}개 중 {lost}개를 읽을 수 없습니다.",
                 lost=self.lost, total=self.intact + self.lost,
             )
         return localized(
             "the run's journal is truncated: {lost} of {total} actions are missing",
-            "실행의 저널에서 작업 {total}개 중 {lost}개가 사라졌습니다.",
             lost=self.lost, total=self.intact + self.lost,
         )
 
@@ -95,7 +89,6 @@ class JournalSummary(NamedTuple):
             return ""
         return localized(
             "the file has no timestamp for {count} of the lost actions; the last surviving action is {last}",
-            "그중 {count}개는 시각을 알 수 없으며, 마지막으로 남은 것은 {last}입니다.",
             count=self.unplaced, last=self.last.name(),
         )
 

@@ -42,9 +42,7 @@ CALM_BUDGET_S = 0.05  # and of the rarer steps while nothing happens
 ANSWER_S = 20.0  # how long an action waits for the cluster, also if its page is closed meanwhile
 CHECK_S = 0.05  # how often a client that waits for the clock looks at it
 ETCD = "etcd"  # the name of a member's process
-TIME_IS_UP = localized(
-    "this exam is over, so its cluster is read-only", "시험이 끝나 이 클러스터에서는 아무것도 할 수 없습니다."
-)
+TIME_IS_UP = localized("this exam is over, so its cluster is read-only")
 _AFTER_THE_END = (
     HELP, TRY, TRIED, BLAMED, DAMAGE,
     "terminal-open", "terminal-close", "hang-up", "stream-end", "etcd-end", "etcd-hang-up",

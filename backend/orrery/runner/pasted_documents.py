@@ -26,14 +26,10 @@ def read_objects(text: str) -> list[dict[str, Any]]:
         raise PasteError(error.args[0]) from None
     objects = [item for index, document in enumerate(documents, start=1) for item in _objects(document, index)]
     if not objects:
-        raise PasteError(localized(
-            "there is nothing to apply: paste an object with apiVersion, kind and metadata",
-            "적용할 것이 없습니다. apiVersion, kind, metadata가 있는 오브젝트를 붙여 넣으세요.",
-        ))
+        raise PasteError(localized("there is nothing to apply: paste an object with apiVersion, kind and metadata"))
     if len(objects) > MAX_OBJECTS:
         raise PasteError(localized(
             "there are {count} objects, but at most {most} can be applied at once",
-            "오브젝트가 {count}개입니다. 한 번에 {most}개까지 적용할 수 있습니다.",
             count=len(objects), most=MAX_OBJECTS,
         ))
     for index, found in enumerate(objects, start=1):
@@ -55,9 +51,7 @@ def _objects(document: Any, number: int) -> Iterator[dict[str, Any]]:
     for item in document["items"] if is_list and isinstance(document.get("items"), list) else [document]:
         if not isinstance(item, dict):
             wrong = localized(
-                "document {number} is not an object: it must have apiVersion, kind and metadata",
-                "{number}번째 문서가 쿠버네티스 오브젝트가 아닙니다. apiVersion, kind, metadata가 있어야 합니다.",
-                number=number,
+                "document {number} is not an object: it must have apiVersion, kind and metadata", number=number,
             )
             raise PasteError(wrong, f"document {number}")
         yield item
@@ -66,26 +60,16 @@ def _objects(document: Any, number: int) -> Iterator[dict[str, Any]]:
 def _check(found: dict[str, Any], number: int) -> None:
     for key in ("apiVersion", "kind"):
         if not isinstance(found.get(key), str) or not found[key]:
-            wrong = localized(
-                "document {number} has no {field}",
-                "{number}번째 문서에 {field}(이/가) 없습니다.",
-                number=number, field=key,
-            )
+            wrong = localized("document {number} has no {field}", number=number, field=key)
             raise PasteError(wrong, f"document {number}: {key}")
     if found["kind"] == "Cluster" and found["apiVersion"].startswith("orrery.dev/"):
         wrong = localized(
             "document {number} configures a cluster, which is only possible at startup: see the guide “Configure a "
             "cluster”. To define an image now, paste a document of kind Image",
-            "{number}번째 문서는 클러스터 설정이며, 클러스터를 시작할 때만 적용할 수 있습니다. Configure a cluster "
-            "가이드를 참고하세요. 지금 이미지를 정의하려면 kind가 Image인 문서를 붙여 넣으세요.",
             number=number,
         )
         raise PasteError(wrong, f"document {number}: kind")
     metadata = found.get("metadata")
     if not isinstance(metadata, dict) or not isinstance(metadata.get("name"), str) or not metadata["name"]:
-        wrong = localized(
-            "document {number} ({kind}) has no metadata.name",
-            "{number}번째 문서({kind})에 metadata.name이 없습니다.",
-            number=number, kind=found["kind"],
-        )
+        wrong = localized("document {number} ({kind}) has no metadata.name", number=number, kind=found["kind"])
         raise PasteError(wrong, f"document {number}: metadata.name")

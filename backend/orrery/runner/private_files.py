@@ -20,11 +20,9 @@ class NotSaved(OSError):
         super().__init__(localized(
             "this cannot be saved: {problem}; free some space on the server's disk, for example by deleting earlier "
             "runs, and try again",
-            "저장할 수 없습니다: {problem}. 이전 실행을 삭제하는 등 서버의 디스크 공간을 확보한 뒤 다시 시도하세요.",
             problem=problem,
         ) if error.errno in FULL else localized(
             "this cannot be saved: {problem}; check the server's disk and the permissions of its folders",
-            "저장할 수 없습니다: {problem}. 서버의 디스크와 디렉터리 권한을 확인하세요.",
             problem=problem,
         ))
         self.errno, self.strerror = error.errno, problem

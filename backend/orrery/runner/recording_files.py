@@ -373,7 +373,5 @@ def _lost_after(times: list[int]) -> str:
     return localized(
         "the run's recording is damaged: a section after {times} cannot be shown. To rebuild the recording, save the "
         "run as a file and open that file",
-        "실행의 기록이 손상되어 {times} 이후의 일부를 볼 수 없습니다. 다시 기록하려면 실행을 파일로 저장한 뒤 "
-        "여세요.",
         times=[clock_text(time_ns) for time_ns in times[:5]],
     )

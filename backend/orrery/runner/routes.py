@@ -194,7 +194,7 @@ def _refusal_of(error: Exception) -> HttpReply:
     if isinstance(error, ValueError):
         return refuse(422, error_message(error), getattr(error, "field", ""))
     if isinstance(error, WorkCancelled):
-        return refuse(503, localized("the request was cancelled", "요청이 취소되었습니다"))
+        return refuse(503, localized("the request was cancelled"))
     log.error("A request to the run failed.", exc_info=error)
     return refuse(
         500,

@@ -258,7 +258,6 @@ class RunFolder:
             return None, ""
         return Position(now_ns, 0), localized(
             "the run's 'position' file was damaged: the run is paused at its last recorded moment or action",
-            "실행의 position 파일이 손상되어 마지막으로 기록된 순간이나 작업에서 일시 정지했습니다.",
         )
 
     def rename(self, name: str, *, keep: bool = True) -> None:

@@ -40,10 +40,7 @@ def read_header(path: Path, recording: Path) -> tuple[RunHeader, str]:
     header = read_copy(path, RunHeader.model_validate_json)
     text = path.read_bytes()
     if read_intact(path, orjson.loads) is not None and (has_checksum(text) or LATER_FORMAT.search(text)):
-        raise ValueError(localized(
-            "this run was saved by a later release of Orrery: open it with that release",
-            "더 새로운 Orrery 버전이 저장한 실행입니다. 그 버전으로 여세요.",
-        ))
+        raise ValueError(localized("this run was saved by a later release of Orrery: open it with that release"))
     if header is not None:
         return header, restored_from_copy(path.name)
     header = _from_recording(text, recording)
@@ -51,12 +48,10 @@ def read_header(path: Path, recording: Path) -> tuple[RunHeader, str]:
         raise ValueError(localized(
             "the file run.json is damaged, so the run's cluster configuration is unknown: restore the file from a "
             "backup, or delete the run",
-            "실행의 run.json 파일이 손상되어 클러스터 설정을 알 수 없습니다. 백업에서 복원하거나 실행을 삭제하세요.",
         ))
     return header, localized(
         "the file run.json was damaged and has been restored from the recording: nothing was lost, except possibly "
         "the run's name",
-        "실행의 run.json 파일이 손상되어 기록에서 복구했습니다. 실행의 이름만 없어졌을 수 있습니다.",
     )
 
 

@@ -39,7 +39,7 @@ DETAIL_BYTES: dict[DetailKind, int] = {
 SUMMARY = "summary"
 TOO_LARGE = localized(
     "its recording is larger than {size} MB: shorten its waits, or begin a new cluster with 'start'",
-    "기록이 {size}MB보다 큽니다. 대기 시간을 줄이거나 start로 새 클러스터를 시작하세요.", size=MOST_BYTES >> 20,
+    size=MOST_BYTES >> 20,
 )
 
 

@@ -129,7 +129,6 @@ async def _kubectl(shell: ShellState, invocation: Invocation) -> int:
             shell.translated(
                 localized(
                     "-- {other} is called {real} in this cluster: using the static Pod on {real} --",
-                    "-- 이 클러스터에서는 {other} 대신 {real} 노드를 사용합니다 --",
                     other=other, real=real,
                 )
             )

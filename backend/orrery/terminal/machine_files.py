@@ -169,8 +169,7 @@ class MachineFiles(ContainerFiles):
         if not hosts or self.exists(path):
             return super().why_not(path)
         return f"{MISSING}\n" + self._translated(localized(
-            "({path} is on {hosts}: ssh {first})", "({path} 파일은 {hosts}에 있습니다: ssh {first})",
-            path=path, hosts=hosts, first=hosts[0],
+            "({path} is on {hosts}: ssh {first})", path=path, hosts=hosts, first=hosts[0],
         ))
 
     def changed_ns(self, path: str) -> int:

@@ -39,8 +39,7 @@ class Notices:
         elif isinstance(event, LogLine):
             for reason in self._new(_REPLICA.sub("", process), [printable(event.text[-MAX_REASON:])]):
                 self._waiting.append((host, localized(
-                    "{program} failed: {reason}", "{program} 실패: {reason}", program=process,
-                    reason=reason.removeprefix("[orrery] "),
+                    "{program} failed: {reason}", program=process, reason=reason.removeprefix("[orrery] "),
                 )))
 
     def _new(self, subject: str, texts: list[str]) -> list[str]:

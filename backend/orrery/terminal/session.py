@@ -39,23 +39,14 @@ _BASHRC = "[ ! -f ~/.bashrc ] || . ~/.bashrc"
 
 PromptKind = Literal["ready", "more", "reading", "busy"]
 
-_ON_CLIENT = localized(
-    "you are already on the client. To go to another host: ssh cp-1",
-    "이미 클라이언트에 있습니다. 다른 호스트로 가려면: ssh cp-1",
-)
-_TOO_NESTED = localized(
-    "too many nested shells: type exit to leave one",
-    "중첩된 셸이 너무 많습니다. exit로 하나를 끝내세요.",
-)
+_ON_CLIENT = localized("you are already on the client. To go to another host: ssh cp-1")
+_TOO_NESTED = localized("too many nested shells: type exit to leave one")
 _NOT_ON_HOST = localized(
-    "{host} is not running at this point, so the terminal is on {other}",
-    "이 시점에는 {host} 호스트가 꺼져 있어서 터미널은 {other}에 접속해 있습니다.", host="{host}", other="{other}",
+    "{host} is not running at this point, so the terminal is on {other}", host="{host}", other="{other}",
 )
 _OUT_OF_MEMORY = localized(
     "Killed: out of memory. In this terminal, a command is limited to {size} MiB and about 40 nested calls. Check for "
     "an infinite loop or recursion.",
-    "Killed: 메모리가 부족합니다. 이 터미널의 명령은 {size} MiB까지 쓰고 호출을 40단계쯤까지 중첩할 수 "
-    "있습니다. 끝나지 않는 반복이나 재귀가 있는지 확인하세요.",
     size=MAX_HELD >> 20,
 )
 

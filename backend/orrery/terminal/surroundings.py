@@ -41,10 +41,7 @@ _CLOSED_PORT = 7  # the other host refuses the connection after one round trip
 _INSTALLED = ("jq", "watch", "less", "rev", "nc", "pgrep", "pkill", "pidof", "killall", "xxd", "hexdump", "strings",
               "lsof", "vi", "vim", "nano", "ping", "dig", "host", "tcpdump", "route", "telnet", "column", "envsubst")
 _HINT = " (if a real machine has it, it is not simulated; to list the commands, type help)"
-_LOCKED = localized(
-    "this command is an aid: in an exercise, unlock “Why?” first; exams have no aids",
-    "도움에 해당하는 명령입니다. 실습에서는 먼저 '왜?' 도움을 받으세요. 시험에서는 쓸 수 없습니다.",
-)
+_LOCKED = localized("this command is an aid: in an exercise, unlock “Why?” first; exams have no aids")
 
 
 async def _only_in_containers(shell: Shell, words: list[str], io: Io) -> int:
@@ -161,7 +158,7 @@ class HostSurroundings:
             if host == shell.context.hostname:
                 io.err(self._state.translated(localized(
                     "-- this terminal is logged in to {host}: type exit to go back, or open another terminal --\n",
-                    "-- 이 터미널은 {host}에 접속해 있습니다. exit로 돌아가거나 다른 터미널을 여세요 --\n", host=host,
+                    host=host,
                 )))
                 raise Abort(1) from None
             return 1

@@ -138,7 +138,6 @@ class Terminal:
         if sum(session.is_single_use for session in self._sessions.values()) >= MAX_SINGLE_USE:
             raise ValueError(localized(
                 "{count} commands are still running: let the clock run until one finishes, or stop one",
-                "명령 {count}개가 아직 실행 중입니다. 하나가 끝날 때까지 시계를 진행하거나 하나를 중지하세요.",
                 count=MAX_SINGLE_USE,
             ))
         number, host = self._count + 1, self._config.client.name
@@ -254,9 +253,7 @@ class Terminal:
     def _open(self, payload: Mapping[str, Any]) -> None:
         number = self._count = int(payload["session"])
         if len(self._sessions) >= MAX_SESSIONS:
-            raise ValueError(localized(
-                "there are too many terminals: close one", "터미널이 너무 많습니다. 하나를 닫으세요.",
-            ))
+            raise ValueError(localized("there are too many terminals: close one"))
         running = (each.name for each in self._config.control_planes if self._kernel.hosts[each.name].up)
         host = str(payload["host"]) or next(running, self._config.client.name)
         find_host(self._kernel, host)

@@ -23,13 +23,13 @@ from orrery.machinery.wire import ApiRequest, StatusError
 MAX_KNOWN = 1024  # certificates that need not be checked again
 NOBODY = User(ANONYMOUS, (UNAUTHENTICATED,))
 
-_NO_CERTIFICATE = localized("no client certificate", "클라이언트 인증서 없음")
-_CERTIFICATE = localized("client certificate", "클라이언트 인증서")
-_ANONYMOUS = localized("no credentials", "자격 증명 없음")
-_ACCOUNT = localized("ServiceAccount token", "ServiceAccount 토큰")
-_BOOTSTRAP = localized("bootstrap token", "부트스트랩 토큰")
-_UNKNOWN_TOKEN = localized("bearer token", "베어러 토큰")
-_PROXY = localized("authenticating proxy (X-Remote-User header)", "인증 프록시의 X-Remote-User 헤더")
+_NO_CERTIFICATE = localized("no client certificate")
+_CERTIFICATE = localized("client certificate")
+_ANONYMOUS = localized("no credentials")
+_ACCOUNT = localized("ServiceAccount token")
+_BOOTSTRAP = localized("bootstrap token")
+_UNKNOWN_TOKEN = localized("bearer token")
+_PROXY = localized("authenticating proxy (X-Remote-User header)")
 
 
 def certificate(request: ApiRequest) -> str:
@@ -43,7 +43,7 @@ def certificate(request: ApiRequest) -> str:
 @lru_cache(maxsize=MAX_KNOWN)
 def _shown(name: str, groups: tuple[str, ...]) -> str:
     subject = f"CN={name}" + "".join(f", O={group}" for group in groups if group != AUTHENTICATED)
-    return localized("client certificate {subject}", "클라이언트 인증서 {subject}", subject=subject)
+    return localized("client certificate {subject}", subject=subject)
 
 
 @lru_cache(maxsize=MAX_KNOWN)
@@ -115,9 +115,9 @@ class Authenticator:
         if bootstrap_tokens.user_of(self._process, self._cacher, token) is not None:
             return _BOOTSTRAP
         if config.oidc is not None and self._oidc is not None and self._oidc.is_from_issuer(token):
-            return localized("OIDC token from {issuer}", "{issuer}의 OIDC 토큰", issuer=config.oidc.issuer_url)
+            return localized("OIDC token from {issuer}", issuer=config.oidc.issuer_url)
         if config.authenticator is not None:
-            return localized("token webhook {name}", "토큰 웹훅 {name}", name=config.authenticator.name)
+            return localized("token webhook {name}", name=config.authenticator.name)
         return _UNKNOWN_TOKEN
 
     def _known_user(self, request: ApiRequest) -> certificates.KnownUser:

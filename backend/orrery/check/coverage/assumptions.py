@@ -40,8 +40,8 @@ def assumptions_of(
         is_for_all = len(keys) > 2 and keys.keys() == placements[0].layout.workloads.keys()
         names = few([*dict.fromkeys(map(short_name, keys))], MOST_NAMED)
         yield localized(
-            "{reason} This applies to {names}.", "{reason} 대상: {names}",
-            reason=reason, names=localized("every workload", "모든 워크로드") if is_for_all else names,
+            "{reason} This applies to {names}.",
+            reason=reason, names=localized("every workload") if is_for_all else names,
         )
     yield from application.assumptions
     for each in application.settings.accepted:
@@ -49,7 +49,6 @@ def assumptions_of(
         if not any(one.accepted == each.reason for one in entries):
             yield localized(
                 "{place} lists a finding for {name} as accepted, but the check did not report that finding.",
-                "{place}에서 {name}의 문제를 허용하지만 그런 문제는 없습니다.",
                 place=str(each.name.place), name=each.name.text,
             )
 
@@ -61,16 +60,11 @@ def _about_cluster(
     """Says what was assumed about the nodes, autoscaling and drains."""
     layout = placements[0].layout
     if options.quick:
-        yield localized(
-            "Only a sample of the failures was tried (--quick), so a passing result is less conclusive.",
-            "장애의 일부만 표본으로 시도했으므로(--quick) 정상이라는 결과의 의미가 약합니다.",
-        )
+        yield localized("Only a sample of the failures was tried (--quick), so a passing result is less conclusive.")
     if not application.has_own_nodes:
         yield localized(
             "The cluster has room for every Pod: {nodes} nodes in {zones} zones, each with {cpu} CPUs and {memory} of "
             "memory to spare. Placements: {placements}.",
-            "클러스터는 존 {zones}개에 노드 {nodes}개가 있고, 노드마다 CPU {cpu}개와 메모리 {memory}의 여유가 "
-            "있습니다. 배치: {placements}",
             cpu=application.config.workers[0].cpu, memory=application.config.workers[0].memory,
             nodes=len(layout.nodes), zones=len(layout.zones), placements=[
                 localized("{number}: {text}", number=each.placement, text=placement_text(each.placement))
@@ -81,22 +75,15 @@ def _about_cluster(
         yield localized(
             "Nodes are neither added nor replaced automatically. If your cloud provider replaces dead nodes, that ends "
             "most outages that need manual repair in the simulation.",
-            "노드는 자동으로 추가되거나 교체되지 않습니다. 죽은 노드를 교체해 주는 클라우드에서는 복구할 때까지 "
-            "이어지는 중단도 대부분 끝납니다.",
         )
     stuck = (each for tried in placements for outcome in tried.outcomes for each in outcome.stuck)
     if any(each.obstacle == "not-evicted" for each in stuck) and any(each.effect.state == "stuck" for each in findings):
         yield localized(
             "A blocked drain waits indefinitely, as kubectl does. A managed upgrade gives up instead: EKS fails it "
             "after 15 minutes, and GKE overrides the budget after an hour.",
-            "막힌 드레인은 kubectl처럼 계속 기다립니다. 관리형 업그레이드는 다릅니다. EKS는 15분 뒤 실패로 끝내고, "
-            "GKE는 한 시간 뒤 중단 예산을 무시합니다.",
         )
     if scaled := [short_name(key) for key in application.autoscalers if not application.has_own_placement]:
-        yield localized(
-            "These workloads run at their autoscaler's minimum replica count: {names}.",
-            "다음 워크로드의 레플리카는 오토스케일러가 허용하는 최소 개수입니다: {names}", names=few(scaled),
-        )
+        yield localized("These workloads run at their autoscaler's minimum replica count: {names}.", names=few(scaled))
 
 
 def _about_programs(application: OwnApplication, layout: ClusterLayout) -> Iterator[str]:
@@ -112,8 +99,6 @@ def _about_programs(application: OwnApplication, layout: ClusterLayout) -> Itera
         yield localized(
             "Stand-ins replace the programs in {names}. A stand-in stops immediately and takes about a second to "
             "start. Starting takes longer if the container's probes have a delay (see the startup setting).",
-            "{names}의 프로그램은 대체 프로그램으로 바꿨습니다. 프로브에 지연이 없으면 약 1초 만에 "
-            "시작하고(startup), 종료 요청을 받으면 바로 멈춥니다.",
             names=few([*dict.fromkeys(map(short_name, unknown))]),
         )
 
@@ -131,16 +116,12 @@ def _about_disks(application: OwnApplication) -> Iterator[str]:
                 claims.setdefault("shared" if is_shared else own["parameters"][REACH], []).append(name_of(obj))
     for reach, names in claims.items():
         yield localized(
-            "The volumes of {names} are {kind}.", "{names}의 볼륨은 {kind}입니다.", names=few([*dict.fromkeys(names)]),
+            "The volumes of {names} are {kind}.", names=few([*dict.fromkeys(names)]),
             kind={
-                "node": localized("local disks that never leave their node", "노드를 떠날 수 없는 로컬 디스크"),
-                "zone": localized(
-                    "zonal disks that attach to one node at a time", "한 존에 있고 한 번에 한 노드에만 연결되는 디스크"
-                ),
-                "cluster": localized(
-                    "disks that attach to one node at a time, in any zone", "어느 존에서든 한 노드에 연결되는 디스크"
-                ),
-                "shared": localized("on a file server that never fails", "장애가 없는 파일 서버"),
+                "node": localized("local disks that never leave their node"),
+                "zone": localized("zonal disks that attach to one node at a time"),
+                "cluster": localized("disks that attach to one node at a time, in any zone"),
+                "shared": localized("on a file server that never fails"),
             }[reach],
         )
 
@@ -151,21 +132,16 @@ def _about_services(application: OwnApplication, layout: ClusterLayout) -> Itera
     if any(each.least_ready == 1 < sum(layout.workloads[key].wanted for key in each.workloads) for each in services):
         yield localized(
             "A Service counts as up as long as one of its Pods works, regardless of load (see the leastReady setting).",
-            "Service는 부하와 관계없이 Pod 하나만 동작해도 정상이라고 가정합니다(leastReady).",
         )
     if len({each.workloads for each in services}) > 1:
         yield localized(
             "A Service depends on exactly those Services that its Pods refer to (see the needs and doesNotNeed "
             "settings), and the cluster's DNS never fails.",
-            "Service는 Pod에 이름이 적힌 Service에만 의존하고(needs, doesNotNeed), 클러스터 DNS에는 장애가 없다고 "
-            "가정합니다.",
         )
     if names := [short_name(each.key) for each in services if application.backends_at(each.key)]:
         yield localized(
             "Ingress controllers and gateways never fail, and their own settings are not checked. Some take 30 s "
             "to stop using a Pod, so the Pods of these Services may need a longer preStop hook: {names}.",
-            "Ingress 컨트롤러와 게이트웨이에는 장애가 없다고 가정하며 그 설정은 검사하지 않습니다. Pod를 빼는 데 "
-            "30초가 걸리기도 하므로 다음 Service의 Pod에는 더 긴 preStop이 필요할 수 있습니다: {names}",
             names=few(names),
         )
     if names := [
@@ -175,6 +151,5 @@ def _about_services(application: OwnApplication, layout: ClusterLayout) -> Itera
         yield localized(
             "These workloads have no Service for clients, so only their drains, rollouts and placement were checked: "
             "{names}.",
-            "다음 워크로드는 클라이언트용 Service가 없어서 드레인, 롤아웃, 배치만 검사했습니다: {names}",
             names=few(names),
         )

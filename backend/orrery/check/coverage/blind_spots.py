@@ -36,8 +36,6 @@ def blind_spots(
             yield doubt(application, service_key(service.key), "spec.publishNotReadyAddresses", localized(
                 "with publishNotReadyAddresses, its name also resolves to Pods that do not work; its clients were "
                 "assumed to try another address",
-                "publishNotReadyAddresses 때문에 동작하지 않는 Pod의 주소도 조회됩니다. 클라이언트가 다른 주소로 다시 "
-                "시도한다고 가정했습니다",
             ))
     yield from _of_infrastructure(application)
     yield from untested_egress(application, layout)
@@ -46,7 +44,7 @@ def blind_spots(
         if occasion := next(unexplained, None):
             yield doubt(application, service_key(row.service), "", localized(
                 "it is down when {when}, but the check found no cause in its manifests",
-                "{when} 때 중단되지만 매니페스트에서 원인을 찾지 못했습니다", when=failure_text(occasion.failure),
+                when=failure_text(occasion.failure),
             ), "outage")
 
 
@@ -64,7 +62,6 @@ def lucky_passes(
         if "/zone" not in str(rules) and len(layout.zones) > 1 and not is_reported:
             yield doubt(application, key, "spec.replicas", localized(
                 "no rule spreads its Pods over zones; they happened to be apart in the placements that were tried",
-                "Pod를 여러 존에 분산하는 규칙이 없습니다. 시도한 배치에서는 우연히 떨어져 있었습니다",
             ), "spread")
         allowed = (dig(each, "status", "disruptionsAllowed", default=0) for each in budgets_of(workload, layout))
         least = max(each.least_ready for each in layout.services_of(key))
@@ -87,7 +84,6 @@ def _no_budget(least: int) -> str:
     return localized(
         "no disruption budget keeps at least {least} of its Pods running, and draining several nodes at once was not "
         "tried",
-        "Pod를 {least}개 이상 유지하는 중단 예산이 없는데, 여러 노드를 동시에 드레인하는 경우는 시도하지 않았습니다",
         least=least,
     )
 
@@ -101,7 +97,6 @@ def _of_workload(
         yield doubt(application, key, "spec.replicas", localized(
             "its only Pod is gone for minutes after a node failure, but without a Service for clients, the check "
             "cannot tell whether that matters",
-            "노드 장애 뒤 하나뿐인 Pod가 몇 분간 사라지지만, 클라이언트용 Service가 없어서 그 영향을 알 수 없습니다",
         ), "downtime")
     is_declared = any(LEAST_READY in annotations_of(each.document) for each in services)
     store = quorum_store_in(workload.document) if workload.kind != "DaemonSet" and not is_declared else ""
@@ -110,14 +105,12 @@ def _of_workload(
         yield doubt(application, key, "spec.replicas", localized(
             "{store} may need a quorum of its {count} members, but one was assumed to be enough; set leastReady for "
             "its Service",
-            "{store}에는 멤버 {count}개의 쿼럼이 필요할 수 있지만 하나면 충분하다고 가정했습니다. Service에 "
-            "leastReady를 설정하세요", store=store, count=count,
+            store=store, count=count,
         ), "quorum")
     for index, container in enumerate(workload.template["spec"]["containers"] if services else ()):
         if has_opaque_prestop(container):
             yield doubt(application, key, f"{spec_path(workload.document)}.containers[{index}].lifecycle", localized(
                 "the preStop hook of {name} is not a plain sleep; it was assumed to wait until requests stop arriving",
-                "{name}의 preStop 훅이 단순한 sleep이 아니어서, 요청이 더 오지 않을 때까지 기다린다고 가정했습니다",
                 name=container["name"],
             ))
 
@@ -133,8 +126,7 @@ def _delayed_probes(application: OwnApplication, workload: PlacedWorkload) -> It
                 yield doubt(application, workload.key, path, localized(
                     "the {probe} of {name} gives up before the declared start-up is over; its command was assumed to "
                     "succeed before then",
-                    "{name}의 {probe}(은/는) 선언된 시작 시간이 지나기 전에 실패로 판정하지만, 그 전에 명령이 "
-                    "성공한다고 가정했습니다", probe=probe, name=container["name"],
+                    probe=probe, name=container["name"],
                 ))
 
 
@@ -144,13 +136,11 @@ def _of_infrastructure(application: OwnApplication) -> Iterator[UncheckedPart]:
         if obj.get("provisioner") != NO_PROVISIONER and not reach_of(name_of(obj), obj):
             yield doubt(application, key, "provisioner", localized(
                 "the provisioner {name} is unknown, so its disks were assumed to move freely within a zone",
-                "프로비저너 {name}(을/를) 알지 못해 디스크가 한 존 안에서 이동할 수 있다고 가정했습니다",
                 name=str(obj.get("provisioner")),
             ))
     for key, obj in application.valid_objects(*WEBHOOKS).items():
         if outside := [each for each in obj.get("webhooks") or () if server_of(each) not in application.given]:
             yield doubt(application, key, "webhooks", localized(
                 "these webhooks never fail in the simulation, because their servers are not in the input: {names}",
-                "다음 웹훅의 서버는 입력에 없으므로 여기에서는 실패하지 않습니다: {names}",
                 names=few([str(each.get("name")) for each in outside]),
             ))

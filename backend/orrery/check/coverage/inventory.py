@@ -24,7 +24,7 @@ from orrery.run.trials.layout import ClusterLayout, PlacedWorkload
 from orrery.run.trials.services import PlacedService
 
 _CHECKED = Treatment("checked")
-_NO_READY_PODS = Treatment("not-checked", localized("its Pods could not be tested", "대상 Pod를 시험할 수 없었습니다"))
+_NO_READY_PODS = Treatment("not-checked", localized("its Pods could not be tested"))
 
 
 class InputInventory(NamedTuple):
@@ -86,8 +86,6 @@ def _failed_starts(application: OwnApplication, layout: ClusterLayout) -> Iterat
             yield doubt(application, key, "", localized(
                 "it was checked with stand-ins after it failed to start, possibly only because values were replaced "
                 "by placeholders or because of the limits of the simulation: {reason}",
-                "시작되지 않아 대체 프로그램으로 검사했습니다. 값을 임시 값으로 바꿨기 때문이거나 시뮬레이션의 한계 "
-                "때문일 수 있습니다: {reason}",
                 reason=diagnosis_of(failed, failed.blockage) if failed.blockage else failed.problem,
             ), "start")
 
@@ -96,9 +94,7 @@ def _with_acceptance(application: OwnApplication, part: UncheckedPart) -> Unchec
     """Marks an entry that the Check document accepts."""
     for each in application.settings.accepted:
         if each.cause == NOT_CHECKED and each.name.matches(part.subject) and each.aspect in (None, part.aspect):
-            reason = localized(
-                "{reason} (accepted: {why})", "{reason}(허용됨: {why})", reason=part.reason, why=each.reason
-            )
+            reason = localized("{reason} (accepted: {why})", reason=part.reason, why=each.reason)
             return part._replace(reason=reason, accepted=each.reason)
     return part
 
@@ -128,7 +124,7 @@ def _treatments(
     for key, treatment in (each for tried in placements for each in _simulated(application, tried.layout, explained)):
         found[key] = treatment if found.get(key, _CHECKED) == _CHECKED else found[key]
     for key in (*application.invalid, *placements[0].layout.refused):
-        found[key] = _not_checked(localized("the API server rejects it", "API 서버가 거부합니다"))
+        found[key] = _not_checked(localized("the API server rejects it"))
     found |= application.left_out
     for key, obj in sorted(application.valid_objects().items(), key=lambda each: each[1]["kind"] == "Pod"):
         found[key] = found.get(key) or found.get(_owner_of(obj)) or _of_other(application, key, obj)
@@ -164,26 +160,21 @@ def _of_workload(application: OwnApplication, layout: ClusterLayout, workload: P
     if (found := workload.blockage) and found.kind == "field" and is_simulated:
         return _not_checked(localized(
             "it never became ready, possibly because of a stand-in or missing input. {diagnosis}",
-            "준비 상태가 되지 않았습니다. 대체 프로그램이나 빠진 입력 때문일 수 있습니다. {diagnosis}",
             diagnosis=diagnosis_of(workload, found),
         ))
     is_ordered = dig(workload.document, "spec", "podManagementPolicy") == "OrderedReady"
     if is_simulated and is_ordered and 0 < len(workload.nodes) < workload.wanted:
         return _not_checked(localized(
             "{problem}; with podManagementPolicy: OrderedReady, this Pod's later peers are never created",
-            "{problem}. podManagementPolicy가 OrderedReady여서 다음 Pod는 만들어지지 않습니다",
             problem=workload.problem,
         ))
     if workload.problem or workload.wanted:
         return _not_checked(workload.problem) if workload.problem else _CHECKED
     if workload.kind == "DaemonSet":
-        return _not_checked(localized("no simulated node matches its Pods", "Pod에 맞는 노드가 시뮬레이션에 없습니다"))
+        return _not_checked(localized("no simulated node matches its Pods"))
     if (services := layout.services_of(workload.key)) and not any(each.problem for each in services):
-        return Treatment("irrelevant", localized(
-            "it is scaled to zero, and other workloads back its Services",
-            "레플리카가 0개이고 다른 워크로드가 그 Service를 담당합니다",
-        ))
-    return _not_checked(localized("it is scaled to zero", "레플리카가 0개입니다"))
+        return Treatment("irrelevant", localized("it is scaled to zero, and other workloads back its Services"))
+    return _not_checked(localized("it is scaled to zero"))
 
 
 def _of_silent_service(service: PlacedService, layout: ClusterLayout) -> Treatment:
@@ -199,23 +190,22 @@ def _of_silent_service(service: PlacedService, layout: ClusterLayout) -> Treatme
 def _of_side_service(service: PlacedService) -> Treatment:
     """Returns the treatment of a Service that was set aside because it has no clients."""
     if store := dig(service.document, "metadata", "annotations", MEMBER_OF):
-        return Treatment("checked", localized("as part of {name}", "{name}의 일부로 검사했습니다", name=store))
+        return Treatment("checked", localized("as part of {name}", name=store))
     if service.selects_one_member:
         return _not_checked(localized(
             "it selects only the Pod {pod}, so it is down whenever that Pod restarts, but nothing in the input uses it",
-            "{pod} Pod만 선택하므로 그 Pod가 재시작할 때마다 중단되지만, 입력에 클라이언트가 없습니다",
             pod=service.member,
         ))
     if not service.spec.get("ports"):
-        return Treatment("irrelevant", localized("it only gives its Pods names", "Pod에 이름만 부여합니다"))
-    return Treatment("irrelevant", localized("it only exposes metrics", "메트릭만 노출합니다"))
+        return Treatment("irrelevant", localized("it only gives its Pods names"))
+    return Treatment("irrelevant", localized("it only exposes metrics"))
 
 
 def _of_other(application: OwnApplication, key: str, obj: Object) -> Treatment:
     """Returns the treatment of an object for which no placement has a result."""
     kind = obj["kind"]
     if key in application.removed and obj["apiVersion"] == application.removed[key].version:
-        return _not_checked(localized("its API version was removed", "API 버전이 제거되었습니다"))
+        return _not_checked(localized("its API version was removed"))
     if key in application.routes or key in application.autoscalers.values():
         return _CHECKED
     if kind == "ReferenceGrant" and all(each.get("kind") == "Service" for each, _ in mappings_at(obj, "spec.to.*")):
@@ -225,20 +215,10 @@ def _of_other(application: OwnApplication, key: str, obj: Object) -> Treatment:
     if kind in ("Job", "CronJob"):
         return RUNS_ONCE if is_hook(obj) else _not_checked(_about_job(obj))
     reason = {
-        "Service": localized(
-            "it leads to addresses that the simulation does not manage", "시뮬레이션이 관리하지 않는 주소로 연결됩니다"
-        ),
-        "PodDisruptionBudget": localized(
-            "its selector matches no workload in the input, so it protects nothing here",
-            "셀렉터와 맞는 워크로드가 입력에 없어서 여기에서는 아무것도 보호하지 않습니다",
-        ),
-        "HorizontalPodAutoscaler": localized(
-            "its scaleTargetRef names no workload that was simulated",
-            "scaleTargetRef가 가리키는 워크로드가 시뮬레이션에 없습니다",
-        ),
-        "Pod": "" if _owner_of(obj) else localized(
-            "it exited before any failure was tried", "장애를 시도하기 전에 종료되었습니다"
-        ),
+        "Service": localized("it leads to addresses that the simulation does not manage"),
+        "PodDisruptionBudget": localized("its selector matches no workload in the input, so it protects nothing here"),
+        "HorizontalPodAutoscaler": localized("its scaleTargetRef names no workload that was simulated"),
+        "Pod": "" if _owner_of(obj) else localized("it exited before any failure was tried"),
     }.get(kind)
     return _not_checked(reason) if reason else _CHECKED
 
@@ -249,12 +229,8 @@ def _about_job(obj: Object) -> str:
     if spec.get("backoffLimit") == 0 and "DisruptionTarget" not in str(spec.get("podFailurePolicy")):
         return localized(
             "Jobs are not tested, but with backoffLimit: 0, a single eviction makes this one fail for good",
-            "Job은 시험하지 않지만, backoffLimit이 0이므로 한 번만 축출되어도 최종 실패합니다",
         )
-    return localized(
-        "the check does not test whether Jobs finish, overlap or survive an eviction",
-        "Job이 끝나는지, 겹쳐 실행되는지, 축출을 견디는지는 시험하지 않습니다",
-    )
+    return localized("the check does not test whether Jobs finish, overlap or survive an eviction")
 
 
 def _untried_failures(application: OwnApplication, placements: Sequence[TriedPlacement]) -> Iterator[UncheckedPart]:
@@ -262,16 +238,13 @@ def _untried_failures(application: OwnApplication, placements: Sequence[TriedPla
     reasons: dict[str, str] = {
         each.failure.id: localized(
             "the check could not finish simulating what happens when {when}: {problem}",
-            "{when} 도중 검사를 계속할 수 없었습니다: {problem}", when=failure_text(each.failure), problem=each.stopped,
+            when=failure_text(each.failure), problem=each.stopped,
         ) for tried in placements for each in tried.outcomes if each.stopped
     }
     if not application.knows_budgets:
         reasons["drain, upgrade"] = localized(
             "the input was exported without disruption budgets; use the command in the guide to include them",
-            "입력을 내보낼 때 중단 예산이 빠졌습니다. 가이드의 명령으로 함께 내보내세요",
         )
     if len(placements[0].layout.zones) < 2:
-        reasons["lose-zone"] = localized(
-            "the nodes do not span multiple zones", "노드가 여러 존에 나뉘어 있지 않습니다"
-        )
+        reasons["lose-zone"] = localized("the nodes do not span multiple zones")
     return (UncheckedPart(name, reason, application.place_of(""), about="failure") for name, reason in reasons.items())

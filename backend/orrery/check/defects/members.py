@@ -30,14 +30,12 @@ def particular_members(application: OwnApplication, layout: ClusterLayout) -> It
             if missing := sorted((needed | listed).difference(pods)):
                 yield doubt(application, workload.key, path, localized(
                     "it is configured with Pods that {service} does not have: {pods}",
-                    "{service}에 없는 Pod가 설정에 있습니다: {pods}", service=name, pods=few(missing, 3),
+                    service=name, pods=few(missing, 3),
                 ), f"{service.key} {missing[0]}")
             elif needed and not is_declared and len(pods) > service.least_ready:
                 yield doubt(application, workload.key, path, localized(
                     "it connects to {pods} by name, but the check assumed that any Pod of {service} will do; if each "
                     "Pod is needed, set leastReady for that Service to {count}",
-                    "{pods}에 이름으로 접속하지만, {service}의 어느 Pod든 쓸 수 있다고 가정했습니다. 모든 Pod가 "
-                    "필요하면 그 Service의 leastReady를 {count}(으로/로) 설정하세요",
                     pods=few(sorted(needed), 3), service=name, count=len(pods),
                 ), service.key)
 

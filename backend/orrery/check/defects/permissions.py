@@ -40,28 +40,23 @@ def missing_permissions(application: OwnApplication, layout: ClusterLayout) -> I
         for other in strays if namespace != application.usual_namespace else ():  # that one may be chosen with -n
             yield doubt(application, key, path, localized(
                 "it runs in the namespace {own}, but a binding names its ServiceAccount {name} in {other}",
-                "{own} 네임스페이스에서 실행되는데, 바인딩은 {other}의 ServiceAccount {name}(을/를) 가리킵니다",
                 own=namespace, name=account, other=other,
             ), f"binding in {other}")
         for name in (name for name in roles if not roles[name] and not _BUILT_IN_ROLE.fullmatch(name.split("/")[2])):
             yield doubt(application, key, path, localized(
-                "its ServiceAccount is bound to {role}, which is not in the input",
-                "ServiceAccount가 입력에 없는 {role}에 바인딩되어 있습니다", role=kind_and_name(name),
+                "its ServiceAccount is bound to {role}, which is not in the input", role=kind_and_name(name),
             ), name)
         is_known = all(each and "aggregationRule" not in each for each in roles.values())
         if is_known and not roles.keys() & application.invalid and _cannot_elect(pod, [*roles.values()]):
             yield doubt(application, key, path, localized(
                 "it elects a leader, but no role in the input lets it get and update the lock (usually a Lease), so "
                 "its Pods may be ready and yet do nothing",
-                "리더를 선출하지만 잠금(보통 Lease)을 읽고 갱신할 권한이 입력에 없어서, Pod가 준비된 뒤에도 아무 일도 "
-                "하지 못할 수 있습니다",
             ), "leader election")
         by_default = application.document_of(f"{namespace}/ServiceAccount/{account}").get(_AUTOMOUNT, True)
         has_token = pod.get(_AUTOMOUNT, by_default) or re.search("(?i)token|kubeconfig", str(pod.get("volumes")))
         if not has_token and any(ELECTS.search(settings_of(each)) for each in pod["containers"]):
             yield doubt(application, key, path, localized(
-                "it elects a leader, but has no token for the API server because {field} is false",
-                "리더를 선출하지만 {field}이 false여서 API 서버용 토큰이 없습니다", field=_AUTOMOUNT,
+                "it elects a leader, but has no token for the API server because {field} is false", field=_AUTOMOUNT,
             ), "token")
 
 

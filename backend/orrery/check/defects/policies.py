@@ -63,7 +63,6 @@ def blocked_clients(application: OwnApplication, layout: ClusterLayout) -> Itera
                 finding = _blocks(application, ruling, text, localized(
                     "Allow the connection, using the Pod's port. If the client can do without it, say so with "
                     "doesNotNeed.",
-                    "Pod의 포트로 연결을 허용하세요. 없어도 되는 연결이라면 doesNotNeed에 적으세요.",
                 ), [each.key for each in own], aspect)
                 spared = {key for key, each in layout.workloads.items() if each.wanted} - {c.workload for c in clients}
                 is_partial = own and all(spared.intersection(each.workloads) for each in own)
@@ -71,8 +70,7 @@ def blocked_clients(application: OwnApplication, layout: ClusterLayout) -> Itera
             else:
                 subject = next(iter(ruling.policies), client.workload)
                 yield doubt(application, subject, ruling.path, _unless(text) if is_meant else localized(
-                    "{text}, but the check cannot tell whether that connection is needed",
-                    "{text}. 이 연결이 필요한지는 알 수 없습니다", text=text,
+                    "{text}, but the check cannot tell whether that connection is needed", text=text,
                 ), aspect)
 
 
@@ -104,7 +102,6 @@ def _connection(
     ), key=lambda each: (("no", "maybe", "yes").index(each.answer), not each.policies))
     return ruling, localized(
         "no rule in {policies} lets {client} connect to the Pods of {service} on port {port}",
-        "{policies}에는 {client}(이/가) {service}의 Pod에 {port} 포트로 연결하도록 허용하는 규칙이 없습니다",
         policies=ruling.names, client=name_of(client), service=short_name(service.key), port=ports[0][0],
     )
 
@@ -120,11 +117,10 @@ def blocked_peers(application: OwnApplication, layout: ClusterLayout) -> Iterato
                 ruling = _ruling(application, layout, direction, pod, pod, [(port, "TCP"), (port, "UDP")])
                 text = localized(
                     "no rule in {policies} lets the Pods of {name} connect to each other on port {port}",
-                    "{policies}에는 {name}의 Pod끼리 {port} 포트로 연결하도록 허용하는 규칙이 없습니다",
                     policies=ruling.names, name=workload.name, port=port,
                 )
                 if ruling.answer == "no":
-                    advice = localized("Allow this port between the Pods.", "Pod 사이에 이 포트를 허용하세요.")
+                    advice = localized("Allow this port between the Pods.")
                     yield _blocks(application, ruling, text, advice, [each.key for each in own], key)
                 elif ruling.answer == "maybe":
                     yield doubt(application, ruling.policies[0], ruling.path, _unless(text), key)
@@ -141,12 +137,11 @@ def blocked_lookups(application: OwnApplication, layout: ClusterLayout) -> Itera
         asking = sorted({each.workload for each in clients if each.need.host and _is_meant(application, layout, each)})
         text = localized(
             "no rule in {policies} lets {clients} reach the cluster's DNS on UDP port 53",
-            "{policies}에는 {clients}(이/가) UDP 53 포트로 클러스터 DNS에 연결하도록 허용하는 규칙이 없습니다",
             policies=ruling.names, clients=few([*map(short_name, asking or keys)], 3),
         )
         if ruling.answer == "no" and asking:
             yield _blocks(application, ruling, text, localized(
-                "Allow egress to kube-dns on port 53, for UDP and TCP.", "kube-dns의 53 포트(UDP, TCP)를 허용하세요."
+                "Allow egress to kube-dns on port 53, for UDP and TCP."
             ), [each.key for key in asking for each in layout.services_of(key)], "DNS")
         else:
             yield doubt(application, ruling.policies[0], ruling.path, _unless(text), "DNS")
@@ -170,18 +165,15 @@ def blocked_visitors(application: OwnApplication, layout: ClusterLayout) -> Iter
                 yield _blocks(application, ruling, localized(
                     "{visitor} sends requests to port {port} of the Pods of {name}, but no rule in {policies} opens it "
                     "to that traffic",
-                    "{visitor}(이/가) {name}의 Pod에 {port} 포트로 요청을 보내지만 {policies}에는 이 트래픽을 "
-                    "허용하는 규칙이 없습니다", visitor=visitor, port=ports[0][0], name=name, policies=ruling.names,
+                    visitor=visitor, port=ports[0][0], name=name, policies=ruling.names,
                 ), localized(
                     "Allow this port. A policy refers to the Pod's port, not the Service's.",
-                    "이 포트를 허용하세요. 정책에는 Service가 아니라 Pod의 포트를 적습니다.",
                 ), [service.key], service.key)
             elif ruling.answer == "maybe":
                 aspect = service.key + _openings(application, ruling.policies, "ingress")
                 yield doubt(application, ruling.policies[0], ruling.path, localized(
                     "it admits only some clients to {name}, and the check cannot tell whether that includes the "
                     "traffic for {visitor}",
-                    "{name}에 일부 클라이언트만 허용하는데, {visitor}의 트래픽이 포함되는지는 알 수 없습니다",
                     name=name, visitor=visitor,
                 ), aspect)
 
@@ -194,8 +186,6 @@ def untested_egress(application: OwnApplication, layout: ClusterLayout) -> Itera
             yield doubt(application, key, "", localized(
                 "a NetworkPolicy restricts egress, and connections to the API server or to hosts outside the input "
                 "were not tested",
-                "NetworkPolicy가 나가는 연결을 제한하지만, API 서버나 입력 밖의 호스트로 가는 연결은 시험하지 "
-                "않았습니다",
             ), "egress" + _openings(application, [*map(_key_of, own)], "egress"))
 
 
@@ -219,20 +209,14 @@ def _blocks(
     application: OwnApplication, ruling: _Ruling, text: str, advice: str, down: Sequence[str], aspect: str
 ) -> CheckFinding:
     """Creates a finding about the policy that most likely needs a change."""
-    sentence = localized(
-        "A NetworkPolicy blocks traffic that the application needs: {text}.",
-        "NetworkPolicy가 애플리케이션에 필요한 트래픽을 차단합니다: {text}.", text=text,
-    )
+    sentence = localized("A NetworkPolicy blocks traffic that the application needs: {text}.", text=text)
     key = ruling.policies[0]
     return certain(application, "policy-blocks", key, ruling.path, sentence, advice, down=down, aspect=aspect)
 
 
 def _unless(text: str) -> str:
     """Qualifies a statement that depends on something outside the input."""
-    return localized(
-        "{text}, unless addresses, labels or policies outside the input allow it",
-        "{text}. 입력 밖의 주소, 레이블, 정책에 따라 허용될 수도 있습니다", text=text,
-    )
+    return localized("{text}, unless addresses, labels or policies outside the input allow it", text=text)
 
 
 def _is_meant(application: OwnApplication, layout: ClusterLayout, client: ServiceClient) -> bool:

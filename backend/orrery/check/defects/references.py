@@ -59,8 +59,7 @@ def missing_objects(application: OwnApplication, layout: ClusterLayout) -> Itera
             similar = f"{namespace_of(known[name])}/{name}" if name in known else meant(name, known)
             if similar or kind != "Secret":
                 yield doubt(application, key, spec_path(workload), with_existing(localized(
-                    "its Pods cannot start without the {kind} {name}, which is not in the input",
-                    "입력에 없는 {kind} {name}(이/가) 있어야 Pod가 시작됩니다", kind=kind, name=name,
+                    "its Pods cannot start without the {kind} {name}, which is not in the input", kind=kind, name=name,
                 ), filter(None, [similar])), f"{kind}/{name}")
 
 
@@ -75,12 +74,11 @@ def unstartable_jobs(application: OwnApplication, layout: ClusterLayout) -> Iter
             for name in (name for name in each.keys if known and name not in known):
                 yield doubt(application, key, spec_path(job), localized(
                     "its Pods cannot start unless the key {key} is added to the {kind} {name}",
-                    "{kind} {name}에 {key} 키가 추가되어야 Pod가 시작됩니다", key=name, kind=each.kind, name=each.name,
+                    key=name, kind=each.kind, name=each.name,
                 ), f"{each.kind}/{each.name} {name}")
         for image in (each["image"] for each in containers_in(spec) if each.get("image", "").endswith(":")):
             yield doubt(application, key, spec_path(job), localized(
-                "its Pods cannot start, because the image {image} has an empty tag",
-                "이미지 {image}의 태그가 비어 있어 Pod가 시작될 수 없습니다", image=image,
+                "its Pods cannot start, because the image {image} has an empty tag", image=image,
             ), "image")
 
 
@@ -95,7 +93,6 @@ def objects_of_hooks(application: OwnApplication, layout: ClusterLayout) -> Iter
             if is_recreated or "succeeded" in str(dig(said, f"{HELM_HOOK}-delete-policy")):
                 yield doubt(application, key, spec_path(workload.document), localized(
                     "its {kind} {name} is a hook, so Helm deletes it during a release, which was not simulated",
-                    "{kind} {name}(은/는) 훅이어서 릴리스 중에 Helm이 삭제하지만, 이는 시뮬레이션하지 않았습니다",
                     kind=kind, name=name,
                 ), f"{kind}/{name}")
 
@@ -143,8 +140,7 @@ def unknown_addresses(application: OwnApplication, layout: ClusterLayout) -> Ite
             is_internal = is_short or "svc" in host.split(".")[2:] or _is_misplaced(address, layout)
             if service is None and is_internal and host.partition(".")[0] not in _IN_EVERY_CLUSTER:
                 yield doubt(application, key, path, localized(
-                    "it uses the Service {name}, which is not in the input and was assumed to work",
-                    "입력에 없는 Service {name}(을/를) 사용하며, 이 Service는 동작한다고 가정했습니다", name=names[0],
+                    "it uses the Service {name}, which is not in the input and was assumed to work", name=names[0],
                 ), names[0])
             ports = [dig(each, "port") for each in dig(service, "spec", "ports", default=())]
             if service and dig(service, "spec", "clusterIP") == "None":
@@ -152,7 +148,6 @@ def unknown_addresses(application: OwnApplication, layout: ClusterLayout) -> Ite
             if port and ports and port not in ports and not dig(service, "spec", "externalName"):
                 yield doubt(application, key, path, with_existing(localized(
                     "it is configured with {address}, but that Service does not answer on that port",
-                    "{address}(으로/로) 설정되어 있지만 그 Service는 이 포트에서 응답하지 않습니다",
                     address=f"{host}:{port}",
                 ), ports), f"{host}:{port}")
 

@@ -18,8 +18,7 @@ def repeated_keys(application: OwnApplication, layout: ClusterLayout) -> Iterato
     for key, (_, origin) in application.given.items():
         for name in origin.overridden[:NAMED]:
             yield doubt(application, key, "", localized(
-                "the key {name} appears twice with different values, and only the last one was used",
-                "{name} 키가 서로 다른 값으로 두 번 나와서 마지막 값만 사용했습니다", name=name[:100],
+                "the key {name} appears twice with different values, and only the last one was used", name=name[:100],
             ), f"repeated {name[:100]}")
 
 
@@ -40,30 +39,25 @@ def rejected_objects(application: OwnApplication, layout: ClusterLayout) -> Iter
         sentence = localized(
             "{kind} {name} uses API version {version}, which was removed in Kubernetes {release}, so it cannot be "
             "applied.",
-            "{kind} {name}의 API 버전 {version}(은/는) 쿠버네티스 {release}에서 제거되어 적용할 수 없습니다.",
             kind=kind, name=name, version=old.version, release=old.release,
         )
         advice = localized(
-            "Migrate it to {version}.", "{version}에 맞게 작성하세요.", version=old.present
-        ) if old.present else localized("The kind no longer exists.", "이 종류는 더 이상 없습니다.")
+            "Migrate it to {version}.", version=old.present
+        ) if old.present else localized("The kind no longer exists.")
         yield certain(application, "removed-api", key, "apiVersion", sentence, advice)
     for key, message in {**application.invalid, **layout.refused, **dict(_invalid_extras(application))}.items():
         sentence = localized(
-            "The API server rejects {kind} {name}: {message}", "API 서버가 {kind} {name}(을/를) 거부합니다: {message}",
+            "The API server rejects {kind} {name}: {message}",
             kind=key.split("/")[1], name=short_name(key),
             message=message if message.endswith("?") else f"{message.rstrip('.')[:600]}.",
         )
-        advice = localized("The check continued without this object.", "이 오브젝트 없이 검사를 계속했습니다.")
+        advice = localized("The check continued without this object.")
         is_known = by_kind(application.document_of(key).get("apiVersion", ""), key.split("/")[1]) is not None
         yield certain(application, "invalid", key, "" if is_known else "kind", sentence, advice)
     for key, fields in application.unknown.items():
         sentence = localized(
             "{kind} {name} has fields that Kubernetes does not recognize, so kubectl rejects it: {fields}.",
-            "{kind} {name}에 쿠버네티스가 모르는 필드가 있어 kubectl이 거부합니다: {fields}",
             kind=key.split("/")[1], name=short_name(key), fields=few(fields),
         )
-        advice = localized(
-            "Check their spelling and indentation. The check continued without these fields.",
-            "철자와 들여쓰기를 확인하세요. 이 필드 없이 검사를 계속했습니다.",
-        )
+        advice = localized("Check their spelling and indentation. The check continued without these fields.")
         yield certain(application, "unknown-field", key, fields[0], sentence, advice, aspect=", ".join(sorted(fields)))

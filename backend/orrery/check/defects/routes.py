@@ -36,22 +36,19 @@ def wrong_backends(application: OwnApplication, layout: ClusterLayout) -> Iterat
             if service_key(backend.service) not in application.given:
                 yield doubt(application, key, backend.path, localized(
                     "its backend, the Service {name}, is not in the input; requests fail unless it exists elsewhere",
-                    "백엔드인 Service {name}(이/가) 입력에 없습니다. 다른 곳에도 없다면 요청이 실패합니다", name=name,
+                    name=name,
                 ), backend.service)
             elif service is None:
                 yield doubt(application, key, backend.path, localized(
-                    "its backend {name} is not among the Services that were checked",
-                    "백엔드 {name}(은/는) 검사한 Service에 없습니다", name=name,
+                    "its backend {name} is not among the Services that were checked", name=name,
                 ), backend.service)
             elif port_of(backend, service.document) is None:
                 ports = [f"{each['port']} {each.get('name', '')}".strip() for each in service.spec.get("ports") or ()]
                 yield certain(application, "never-works", key, f"{backend.path}.port", localized(
                     "{route} forwards to port {port} of the Service {name}, which has no such port (found: {ports}).",
-                    "{route}(이/가) Service {name}에 없는 {port} 포트로 전달합니다(있는 것: {ports}).",
                     route=kind_and_name(key), port=str(backend.port), name=name, ports=few(ports),
                 ), localized(
                     "Use the Service's port, not the container's. Only some controllers accept a targetPort here.",
-                    "컨테이너가 아니라 Service의 포트를 쓰세요. targetPort는 일부 컨트롤러만 받아들입니다.",
                 ), aspect=f"{name}:{backend.port}")
             elif problem := _unusable_port(application.document_of(key), backend, service.document):
                 yield doubt(application, key, backend.path, problem, f"{backend.service} port")
@@ -60,7 +57,6 @@ def wrong_backends(application: OwnApplication, layout: ClusterLayout) -> Iterat
             ):
                 yield doubt(application, key, backend.path, localized(
                     "its backend {name} is in another namespace, and the input has no ReferenceGrant that allows this",
-                    "백엔드 {name}(이/가) 다른 네임스페이스에 있는데, 이를 허용하는 ReferenceGrant가 입력에 없습니다",
                     name=name,
                 ), backend.service)
 
@@ -69,23 +65,18 @@ def _unusable_port(route: Object, backend: RouteBackend, service: Object) -> str
     """Explains why a route of this kind cannot use the port that it asks for. Returns "" if it can."""
     group, name = route["apiVersion"].partition("/")[0], name_of(service)
     if not isinstance(backend.port, int) if group == GATEWAY_API else not backend.port and route["kind"] != "Route":
-        return localized(
-            "its backend {name} has no port number, so the route is likely to be rejected",
-            "백엔드 {name}에 포트 번호가 없어서 라우트가 거부될 수 있습니다", name=name,
-        )
+        return localized("its backend {name} has no port number, so the route is likely to be rejected", name=name)
     target = dig(route, "spec", "port", "targetPort") if route["kind"] == "Route" else None
     offered = [each.get(field) for each in service["spec"]["ports"] for field in ("name", "targetPort")]
     is_named = any(isinstance(each["targetPort"], str) for each in service["spec"]["ports"])  # its number is unknown
     if target not in offered and (isinstance(target, str) or (isinstance(target, int) and not is_named)):
         return localized(
-            "its targetPort {port} is neither the name nor the target of a port of {name}",
-            "targetPort {port}(은/는) {name}에 있는 포트의 이름도 대상도 아닙니다", port=str(target), name=name,
+            "its targetPort {port} is neither the name nor the target of a port of {name}", port=str(target), name=name,
         )
     protocol = "UDP" if "UDP" in route["kind"] else "TCP"
     usable = [each for each in service["spec"]["ports"] if each["protocol"] == protocol]
     return "" if port_of(backend, {"spec": {"ports": usable}}) else localized(
-        "it forwards {protocol} to a port of {name} that has a different protocol",
-        "{name}의 프로토콜이 다른 포트로 {protocol} 트래픽을 전달합니다", protocol=protocol, name=name,
+        "it forwards {protocol} to a port of {name} that has a different protocol", protocol=protocol, name=name,
     )
 
 
@@ -101,8 +92,7 @@ def missing_backends(application: OwnApplication, layout: ClusterLayout) -> Iter
             if not answers and not any(each.path.startswith(path) for each in route.backends):
                 yield doubt(application, key, path, localized(
                     "{field} forwards to no Service; if it should, check the spelling and the weights of its backends",
-                    "{field}(은/는) 어느 Service로도 전달하지 않습니다. 의도한 것이 아니라면 백엔드의 철자와 가중치를 "
-                    "확인하세요", field=path,
+                    field=path,
                 ))
 
 
@@ -114,7 +104,7 @@ def wrong_types(application: OwnApplication, layout: ClusterLayout) -> Iterator[
             for path in (path for value, path in values_at(route, f"spec.{pattern}") if not isinstance(value, wanted)):
                 yield doubt(application, key, path, localized(
                     "{field} has the wrong type, so the route is likely to be rejected; check its dashes and quotes",
-                    "{field}의 타입이 잘못되어 라우트가 거부될 수 있습니다. 하이픈과 따옴표를 확인하세요", field=path,
+                    field=path,
                 ))
 
 
@@ -129,7 +119,6 @@ def unknown_parents(application: OwnApplication, layout: ClusterLayout) -> Itera
         if document["apiVersion"].startswith(GATEWAY_API) and not dig(document, "spec", "parentRefs"):
             yield doubt(application, key, "spec", localized(
                 "it has no parentRefs, so no Gateway sends it any requests",
-                "parentRefs가 없어서 어느 Gateway도 이 라우트로 요청을 보내지 않습니다",
             ), "parentRefs")
         for parent, path in mappings_at(document, "spec.parentRefs.*"):
             namespace, name = str(parent.get("namespace") or route.namespace), str(parent.get("name"))[:253]
@@ -137,8 +126,7 @@ def unknown_parents(application: OwnApplication, layout: ClusterLayout) -> Itera
                 continue
             if name not in gateways[namespace]:
                 yield doubt(application, key, path, with_existing(localized(
-                    "it attaches to the Gateway {name}, which is not in the input",
-                    "입력에 없는 Gateway {name}에 연결됩니다", name=name,
+                    "it attaches to the Gateway {name}, which is not in the input", name=name,
                 ), gateways[namespace]), name)
             elif not any(
                 _accepts(each, parent, document, is_local=namespace == route.namespace)
@@ -146,8 +134,7 @@ def unknown_parents(application: OwnApplication, layout: ClusterLayout) -> Itera
             ):
                 yield doubt(application, key, path, localized(
                     "no listener of the Gateway {name} matches its kind, sectionName, port, host names and namespace",
-                    "Gateway {name}에 이 라우트의 종류, sectionName, 포트, 호스트 이름, 네임스페이스와 맞는 "
-                    "리스너가 없습니다", name=name,
+                    name=name,
                 ), f"{name} listener")
 
 

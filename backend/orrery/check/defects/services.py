@@ -27,13 +27,11 @@ def wrong_fields(application: OwnApplication, layout: ClusterLayout) -> Iterator
             templates = [layout.workloads[each].template for each in service.workloads]
             if templates and any(map(asks_for_sidecar, (namespace, *templates))):
                 yield doubt(application, key, found.field, localized(
-                    "it {problem}, unless an injected sidecar adds it",
-                    "{problem}. 주입되는 사이드카에 이 포트가 있을 수도 있습니다", problem=found.text,
+                    "it {problem}, unless an injected sidecar adds it", problem=found.text,
                 ))
             elif templates and service.spec.get("clusterIP") == "None" and not application.backends_at(name):
                 yield doubt(application, key, found.field, localized(
                     "it {problem}; since it is headless, this affects only clients that look up the port",
-                    "{problem}. 헤드리스 Service이므로 포트를 조회하는 클라이언트만 영향을 받습니다",
                     problem=found.text,
                 ))
             elif templates:
@@ -41,12 +39,11 @@ def wrong_fields(application: OwnApplication, layout: ClusterLayout) -> Iterator
                 is_down = len(service.blockages) == len(service.spec["ports"]) or _is_used(application, service, port)
                 finding = certain(application, "never-works", key, found.field, sentence, localized(
                     "Give a container port this name, or use the port's number.",
-                    "컨테이너 포트에 이 이름을 붙이거나 포트 번호를 쓰세요.",
                 ), down=[name] * is_down, aspect=port["targetPort"])
                 yield finding if is_down else replace(finding, severity="warning")
             elif _misses_its_namesake(service, layout):
                 yield certain(application, "never-works", key, found.field, sentence, localized(
-                    "Make the selector match the Pods' labels.", "셀렉터를 Pod의 레이블에 맞추세요."
+                    "Make the selector match the Pods' labels."
                 ), down=[name])
 
 
@@ -75,17 +72,11 @@ def stranded_clients(application: OwnApplication, layout: ClusterLayout) -> Iter
             finding = certain(application, "local-traffic", key, path, localized(
                 "{name} has internalTrafficPolicy: Local, but its clients also run on nodes where it has no Pod "
                 "({nodes}). All their requests fail there.",
-                "{name}의 internalTrafficPolicy는 Local이지만 Pod가 없는 노드({nodes})에서도 클라이언트가 실행됩니다. "
-                "그곳에서는 모든 요청이 실패합니다.", name=short_name(name), nodes=few(service.stranded, 3),
-            ), localized(
-                "Run a Pod on every node that may have a client, or remove the policy.",
-                "클라이언트가 실행될 수 있는 모든 노드에 Pod를 두거나 이 정책을 없애세요.",
-            ), down=[name])
+                name=short_name(name), nodes=few(service.stranded, 3),
+            ), localized("Run a Pod on every node that may have a client, or remove the policy."), down=[name])
             yield replace(finding, effect=OutageEffect("partly", None))
         elif service.spec.get("internalTrafficPolicy") == "Local" and not service.clients:
             yield doubt(application, key, path, localized(
                 "with internalTrafficPolicy: Local, requests fail on any node without a ready Pod, but the input has "
                 "no client to test that with",
-                "internalTrafficPolicy가 Local이면 준비된 Pod가 없는 노드의 요청이 실패하지만, 이를 시험할 "
-                "클라이언트가 입력에 없습니다",
             ))

@@ -20,10 +20,7 @@ from orrery.run.trials.layout import ClusterLayout, PlacedWorkload
 _NAMESPACE_OPTION = re.compile(r" (?:-n[ =]?|--namespace[ =])([a-z0-9][-a-z0-9]*)")
 _GIVES_UP = re.compile(r"\|\| exit [1-9]\d*$")
 _RETRIES = re.compile(r"[;\n]\s{0,80}do\s+(?:(?:sleep|echo) [^;\n|&]*[;\n]\s*){1,4}done$")
-_CORRECT_IT = localized(
-    "Correct this and check again. Until then, no failure can be tried on this workload.",
-    "이것을 고친 뒤 다시 검사하세요. 그 전에는 이 워크로드에 장애를 시도할 수 없습니다.",
-)
+_CORRECT_IT = localized("Correct this and check again. Until then, no failure can be tried on this workload.")
 
 
 def never_ready(application: OwnApplication, layout: ClusterLayout) -> Iterator[Defect]:
@@ -35,16 +32,11 @@ def never_ready(application: OwnApplication, layout: ClusterLayout) -> Iterator[
         if found.kind == "disk-attached":
             yield certain(application, "volume-deadlock", key, f"{spec_path(workload.document)}.volumes", localized(
                 "{name} shares a ReadWriteOnce disk with a Pod on another node, so it never starts: {problem}.",
-                "{name}(은/는) 다른 노드의 Pod와 ReadWriteOnce 디스크를 함께 써서 시작되지 못합니다: {problem}",
                 name=workload.name, problem=workload.problem,
-            ), localized(
-                "No fix was tried. Put the containers into one Pod, or use a ReadWriteMany volume.",
-                "해결책을 시도하지 않았습니다. 컨테이너를 한 Pod에 넣거나 ReadWriteMany 볼륨을 쓰세요.",
-            ))
+            ), localized("No fix was tried. Put the containers into one Pod, or use a ReadWriteMany volume."))
         elif "NodePorts" in found.refused_by and (rivals := port_rivals(workload, layout)):
             yield certain(application, "never-works", rivals[-1].key, "spec.template.spec.containers", localized(
                 "The DaemonSets {names} need the same host port on the same nodes, so only one of them can run there.",
-                "DaemonSet {names}(이/가) 같은 노드의 같은 호스트 포트를 요구하므로 그중 하나만 실행될 수 있습니다.",
                 names=[each.name for each in rivals],
             ), _CORRECT_IT)
         elif killed := killed_at_start(application, workload):
@@ -52,12 +44,8 @@ def never_ready(application: OwnApplication, layout: ClusterLayout) -> Iterator[
             yield certain(application, "never-works", key, found.field.partition(probe)[0] + probe, localized(
                 "The {probe} of {name} kills the container {container} before its declared start-up of {span} is "
                 "over, so it restarts forever.",
-                "{name}의 {probe}(이/가) 선언된 시작 시간({span})이 지나기 전에 {container} 컨테이너를 종료시켜 "
-                "재시작이 끝없이 반복됩니다.",
                 probe=probe, name=workload.name, container=container["name"], span=duration_text(startup_ns),
-            ), localized(
-                "Give it a startupProbe that allows enough time.", "시간을 충분히 주는 startupProbe를 설정하세요."
-            ), down=down)
+            ), localized("Give it a startupProbe that allows enough time."), down=down)
         elif not application.has_own_placement and _is_own_fault(application, workload, found):
             quota = f"{namespace_of(workload.document)}/ResourceQuota/{found.name}"  # it may refuse any of its users
             subject, path = (quota, "spec.hard") if found.kind == "quota" else (key, found.field)
@@ -83,7 +71,7 @@ def port_rivals(workload: PlacedWorkload, layout: ClusterLayout) -> list[PlacedW
 def diagnosis_of(workload: PlacedWorkload, found: Blockage) -> str:
     """Words a diagnosis as a sentence about the workload, since the names of its Pods mean nothing to the user."""
     owner = workload.document if found.owner["kind"] == "Pod" else found.owner
-    stuck = localized("has a Pod that never starts: {why}", "시작 못 하는 Pod가 있습니다: {why}", why=workload.problem)
+    stuck = localized("has a Pod that never starts: {why}", why=workload.problem)
     return replace(found, owner=owner, path=(), text=found.text or stuck).sentence()
 
 
@@ -145,24 +133,19 @@ def awaiting_deleted_jobs(application: OwnApplication, layout: ClusterLayout) ->
                     if "post-install" in annotations_of(job).get(HELM_HOOK, ""):
                         yield doubt(application, key, path, localized(
                             "its Pods wait for the hook {job}, which helm install --wait runs only once they are ready",
-                            "Pod가 기다리는 훅 {job}(은/는) helm install --wait에서 Pod가 준비된 뒤에야 실행됩니다",
                             job=name_of(job),
                         ), name_of(job))
                     continue
                 text = localized(
                     "the init container {container} waits for the Job {job}, which is deleted once it ends ({how})",
-                    "초기화 컨테이너 {container}(이/가) 끝난 뒤 삭제되는({how}) Job {job}(을/를) 기다립니다",
                     container=container["name"], job=name_of(job), how=how,
                 )
                 if _may_cope(line):
                     yield doubt(application, key, path, text)
                     continue
                 finding = certain(application, "never-works", key, path, localized(
-                    "Replacement Pods of {name} never start: {text}.", "{name}의 새 Pod가 시작되지 못합니다: {text}.",
-                    name=workload.name, text=text,
-                ), localized(
-                    "Keep the Job, or wait for its result instead.", "Job을 남겨 두거나, 그 결과를 기다리게 하세요."
-                ), aspect=container["name"])
+                    "Replacement Pods of {name} never start: {text}.", name=workload.name, text=text,
+                ), localized("Keep the Job, or wait for its result instead."), aspect=container["name"])
                 services = tuple(each.key for each in layout.services_of(key) if not each.problem)
                 yield replace(finding, services=services, effect=NEVER_RECOVERS)
 

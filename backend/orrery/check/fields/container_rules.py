@@ -29,19 +29,15 @@ _PORT_VARIABLES = {
 
 _LIMITS = RoutineRemark(localized(
     "Containers are assumed to stay within their memory and CPU limits, because their real usage is unknown.",
-    "실제 사용량을 알 수 없으므로 컨테이너가 메모리와 CPU 제한을 넘지 않는다고 가정합니다.",
 ))
 _REGISTRY = RoutineRemark(localized(
     "The registry is assumed to be reachable and to accept the pull secrets whenever a Pod starts.",
-    "Pod가 시작될 때마다 레지스트리에 접속할 수 있고 인증에도 성공한다고 가정합니다.",
 ))
 _SETTINGS = RoutineRemark(localized(
     "Commands, variables, mounted files and probes are assumed to be right for the real programs.",
-    "명령, 변수, 마운트한 파일, 프로브가 실제 프로그램에 맞게 설정되어 있다고 가정합니다.",
 ))
 _PERMISSIONS = RoutineRemark(localized(
     "Programs are assumed to work with the permissions that their security context and ServiceAccount give them.",
-    "프로그램이 보안 컨텍스트와 ServiceAccount가 부여한 권한으로 동작한다고 가정합니다.",
 ))
 
 
@@ -57,7 +53,6 @@ def few_copies(field: UsedField) -> Remark:
         return None
     return localized(
         "with {setting}, some data may exist on only one Pod, but its Pods were assumed to be interchangeable",
-        "{setting} 설정 때문에 일부 데이터가 한 Pod에만 있을 수 있지만, Pod가 서로를 대신할 수 있다고 가정했습니다",
         setting=found[0],
     )
 
@@ -71,7 +66,6 @@ def late_variable(field: UsedField) -> Remark:
         if name := next((name for name in referenced(each.get("value", "")[:MOST_TEXT]) if name in later), ""):
             return localized(
                 "the variable {user} uses $({name}) before it is defined, so Kubernetes does not expand it",
-                "{user} 변수가 아직 정의되지 않은 {name} 변수를 참조하므로 쿠버네티스가 값을 치환하지 않습니다",
                 user=each.get("name", ""), name=name,
             )
     return None
@@ -83,7 +77,6 @@ def mutable_tag(field: UsedField) -> Remark:
         return None
     return RoutineRemark(localized(
         "A tag such as latest is assumed to point to the same image when a Pod is replaced.",
-        "latest 같은 태그가 Pod를 교체할 때에도 같은 이미지를 가리킨다고 가정합니다.",
     ))
 
 
@@ -92,7 +85,6 @@ def pull_policy(field: UsedField) -> Remark:
     if field.value == "Never":
         return localized(
             "container {name} has imagePullPolicy: Never, so it cannot start on a new node that lacks its image",
-            "{name} 컨테이너는 imagePullPolicy가 Never여서 이미지가 없는 새 노드에서는 시작할 수 없습니다",
             name=field.container_name,
         )
     return _REGISTRY if field.value == "Always" else None
@@ -115,13 +107,12 @@ def memory_limit(field: UsedField) -> Remark:
     if too_large:
         return localized(
             "container {name} sets {setting} but has a memory limit of {limit}, so it may be OOM-killed under load",
-            "{name} 컨테이너의 설정은 {setting}인데 메모리 제한이 {limit}여서 부하가 걸리면 OOM으로 종료될 수 있습니다",
             name=name, setting=too_large[0], limit=limit,
         )
     if size < (LEAST_JVM_MEMORY if JVM.search(settings) else LEAST_MEMORY):
         return localized(
             "the memory limit of {name} is only {limit}, which may be too little for its program to start",
-            "{name}의 메모리 제한이 {limit}에 불과해 프로그램이 시작되지 못할 수 있습니다", name=name, limit=limit,
+            name=name, limit=limit,
         )
     return _LIMITS
 
@@ -133,7 +124,6 @@ def memory_beyond_request(field: UsedField) -> Remark:
         return None
     return RoutineRemark(localized(
         "Nodes are assumed not to run out of memory, although containers can use more than they request.",
-        "컨테이너가 요청량보다 많은 메모리를 쓸 수 있지만 노드의 메모리는 부족해지지 않는다고 가정합니다.",
     ))
 
 
@@ -146,7 +136,6 @@ def cpu_limit(field: UsedField) -> Remark:
         return _LIMITS
     return localized(
         "container {name} has a CPU limit of only {limit}, so throttling may make its livenessProbe fail",
-        "{name} 컨테이너의 CPU 제한이 {limit}에 불과해 스로틀링으로 livenessProbe가 실패할 수 있습니다",
         name=field.container_name, limit=limit,
     )
 
@@ -167,7 +156,6 @@ def profile_on_node(field: UsedField) -> Remark:
         return None
     return localized(
         "the {field} {profile} was ignored; Pods cannot start on a new node until this profile is installed there",
-        "{field} {profile}(은/는) 무시했습니다. 새 노드에 이 프로파일이 설치되기 전에는 Pod가 시작될 수 없습니다",
         field=field.name, profile=field.value.get("localhostProfile", ""),
     )
 
@@ -178,7 +166,7 @@ def unsafe_sysctl(field: UsedField) -> Remark:
         return None
     return localized(
         "the sysctl {name} was ignored; a kubelet rejects the Pod unless it is configured to allow this sysctl",
-        "sysctl {name}(은/는) 무시했습니다. 이를 허용하도록 설정하지 않은 kubelet은 Pod를 거부합니다", name=name,
+        name=name,
     )
 
 
@@ -192,7 +180,6 @@ def clashing_service_link(field: UsedField) -> Remark:
             return localized(
                 "enableServiceLinks is on, so the Service {name} sets {variable} to a URL, which the program may "
                 "reject at start-up",
-                "enableServiceLinks가 켜져 있어 {name} Service가 {variable}에 URL을 넣으므로 프로그램이 시작에 실패할 "
-                "수 있습니다", name=name, variable=variable,
+                name=name, variable=variable,
             )
     return None

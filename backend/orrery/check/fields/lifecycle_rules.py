@@ -75,19 +75,15 @@ def init_container(field: UsedField) -> Remark:
     if is_proven:
         return RoutineRemark(localized(
             "Init containers are assumed to finish as quickly and reliably as they do in the simulation.",
-            "초기화 컨테이너가 시뮬레이션에서처럼 빠르고 안정적으로 끝난다고 가정합니다.",
         ))
     if waits:
         return localized(
             "init container {name} waits for or fetches something that was assumed to be available; no new Pod can "
             "start without it",
-            "초기화 컨테이너 {name}(이/가) 기다리거나 가져오는 대상은 항상 있다고 가정했습니다. 그 대상이 없으면 새 "
-            "Pod가 시작될 수 없습니다", name=name,
+            name=name,
         )
     return localized(
-        "init container {name} was assumed to succeed; if it fails or hangs, no new Pod can start",
-        "초기화 컨테이너 {name}(은/는) 바로 성공한다고 가정했습니다. 실패하거나 멈추면 새 Pod가 시작될 수 없습니다",
-        name=name,
+        "init container {name} was assumed to succeed; if it fails or hangs, no new Pod can start", name=name,
     )
 
 
@@ -98,8 +94,7 @@ def post_start(field: UsedField) -> Remark:
     return localized(
         "the postStart hook of container {name} was not tried with the real program; if it fails or hangs, the "
         "container never becomes ready",
-        "{name} 컨테이너의 postStart 훅은 실제 프로그램으로 시험하지 않았습니다. 훅이 실패하거나 멈추면 컨테이너가 "
-        "준비되지 않습니다", name=field.container_name,
+        name=field.container_name,
     )
 
 
@@ -114,12 +109,10 @@ def missing_program(field: UsedField) -> Remark:
         return localized(
             "the {field} of container {name} runs {program}, which a minimal image such as {image} usually lacks, so "
             "it may always fail",
-            "{name} 컨테이너의 {field}(이/가) 실행하는 {program}(은/는) {image} 같은 최소 이미지에는 보통 없어서 항상 "
-            "실패할 수 있습니다", field=field.name, name=field.container_name, program=program, image=image,
+            field=field.name, name=field.container_name, program=program, image=image,
         )
     return RoutineRemark(localized(
         "Images are assumed to contain the programs that their hooks and probes run.",
-        "훅과 프로브가 실행하는 프로그램이 이미지에 들어 있다고 가정합니다.",
     )) if program else None
 
 
@@ -132,13 +125,11 @@ def startup_allowance(field: UsedField) -> Remark:
     if allowed_s > SHORTEST_PATIENCE_S and (allowed_s >= expected_s or field.name == "startupProbe"):
         return RoutineRemark(localized(
             "Programs are assumed to start before their liveness or startup probe gives up (see the startup setting).",
-            "프로그램이 liveness 프로브나 startup 프로브의 허용 시간 안에 시작된다고 가정합니다(startup 설정 참고).",
         ))
     return localized(
         "the {field} restarts container {name} unless it starts within {seconds} s; declare its real start-up time "
         "with the startup setting",
-        "{name} 컨테이너가 {seconds}초 안에 시작되지 않으면 {field}가 재시작합니다. startup 설정에 실제 시작 시간을 "
-        "적으세요", field=field.name, name=field.container_name, seconds=allowed_s,
+        field=field.name, name=field.container_name, seconds=allowed_s,
     )
 
 
@@ -150,8 +141,7 @@ def impatient_liveness(field: UsedField) -> Remark:
     return localized(
         "the livenessProbe can restart container {name} after a stall of only {seconds} s, so a load peak may restart "
         "every replica",
-        "{name} 컨테이너가 {seconds}초만 멈춰도 livenessProbe가 재시작할 수 있어, 부하가 몰리면 모든 레플리카가 "
-        "재시작될 수 있습니다", name=field.container_name, seconds=seconds,
+        name=field.container_name, seconds=seconds,
     )
 
 
@@ -166,8 +156,7 @@ def probe_with_dependency(field: UsedField) -> Remark:
         return None
     return localized(
         "the {field} of container {name} calls {target}, so an outage elsewhere may make it fail in all Pods at once",
-        "{name} 컨테이너의 {field}가 {target}(을/를) 호출하므로, 다른 곳의 장애로 모든 Pod에서 동시에 실패할 수 "
-        "있습니다", field=field.name, name=field.container_name, target=target,
+        field=field.name, name=field.container_name, target=target,
     )
 
 
@@ -180,8 +169,7 @@ def long_pre_stop(field: UsedField) -> Remark:
     return localized(
         "the preStop hook of container {name} sleeps for {seconds} s but the grace period is {grace} s, so the "
         "program may be killed before it has shut down",
-        "{name} 컨테이너의 preStop 훅은 {seconds}초를 기다리는데 유예 기간은 {grace}초여서, 프로그램이 정상 종료 전에 "
-        "강제 종료될 수 있습니다", name=field.container_name, seconds=seconds, grace=grace_s,
+        name=field.container_name, seconds=seconds, grace=grace_s,
     )
 
 
@@ -191,14 +179,12 @@ def unusual_grace_period(field: UsedField) -> Remark:
         return localized(
             "terminationGracePeriodSeconds is {seconds}; if the program takes that long to stop, a node upgrade may "
             "time out or kill it",
-            "terminationGracePeriodSeconds가 {seconds}입니다. 종료에 실제로 그만큼 걸리면 노드 업그레이드가 시간 "
-            "초과되거나 프로그램을 강제 종료할 수 있습니다", seconds=field.value,
+            seconds=field.value,
         )
     has_claims = dig(field.owner.document, "spec", "volumeClaimTemplates")
     if field.value < SHORTEST_GRACE_S and (has_claims or field.input.services_of(field.owner)):
         return localized(
             "terminationGracePeriodSeconds is only {seconds}, so requests and writes in progress may be cut off",
-            "terminationGracePeriodSeconds가 {seconds}에 불과해 처리 중인 요청과 쓰기가 끊길 수 있습니다",
             seconds=field.value,
         )
     return None
@@ -218,8 +204,7 @@ def shell_as_first_process(field: UsedField) -> Remark:
     return localized(
         "the command of container {name} is a shell script without exec, so the program may never receive SIGTERM "
         "and be killed with its connections open",
-        "{name} 컨테이너의 명령은 exec가 없는 셸 스크립트여서, 프로그램이 SIGTERM을 받지 못하고 연결이 열린 채 강제 "
-        "종료될 수 있습니다", name=field.container_name,
+        name=field.container_name,
     )
 
 
@@ -234,18 +219,15 @@ def sidecar_stops_first(field: UsedField) -> Remark:
         if _PROXY.search(program_of(field.container)) or any(port in own_ports for port in called):
             return localized(
                 "container {name} has no preStop hook, so it may stop while container {server} still needs it",
-                "{name} 컨테이너에는 preStop 훅이 없어서 {server} 컨테이너가 아직 사용하는 중에 멈출 수 있습니다",
                 name=field.container_name, server=server.get("name", ""),
             )
     return RoutineRemark(localized(
         "During its preStop hook, a server is assumed not to need the sidecars that have already stopped.",
-        "preStop 훅이 실행되는 동안 서버에는 먼저 멈춘 사이드카가 필요하지 않다고 가정합니다.",
     ))
 
 
 def active_deadline(field: UsedField) -> Remark:
     """Notes a deadline, which may expire after the simulation has ended."""
     return localized(
-        "activeDeadlineSeconds stops the Pod for good after {seconds} s, even if nothing fails",
-        "장애가 없어도 activeDeadlineSeconds 때문에 {seconds}초 뒤에 Pod가 영구히 멈춥니다", seconds=field.value,
+        "activeDeadlineSeconds stops the Pod for good after {seconds} s, even if nothing fails", seconds=field.value,
     )

@@ -27,7 +27,6 @@ _RESOLVES_AGAIN = re.compile(r"\$| resolve(?:rs)?\b")  # a variable, or an optio
 _TOPOLOGY_ANNOTATIONS = ("service.kubernetes.io/topology-mode", "service.kubernetes.io/topology-aware-hints")
 _FIXED_ADDRESS = RoutineRemark(localized(
     "Fixed cluster IPs and node ports are assumed to be available in your cluster.",
-    "고정된 클러스터 IP와 노드 포트를 실제 클러스터에서 쓸 수 있다고 가정합니다.",
 ))
 
 
@@ -53,8 +52,6 @@ def undeclared_probe_port(field: UsedField) -> Remark:
     return localized(
         "container {name} is probed on port {port}, but the Pod declares only {ports}; the probe fails unless the "
         "real program listens there too",
-        "{name} 컨테이너의 프로브는 {port} 포트를 쓰지만 Pod에 선언된 포트는 {ports}뿐입니다. 실제 프로그램이 그 "
-        "포트를 열지 않으면 프로브가 실패합니다",
         name=field.container_name, port=port, ports=_port_numbers(field.owner),
     )
 
@@ -66,7 +63,6 @@ def unknown_liveness_port(field: UsedField) -> Remark:
         return None
     return localized(
         "container {name} has no port named {port}, so its livenessProbe cannot detect a hung program",
-        "{name} 컨테이너에 이름이 {port}인 포트가 없어서 livenessProbe가 멈춘 프로그램을 감지할 수 없습니다",
         name=field.container_name, port=port,
     )
 
@@ -82,7 +78,6 @@ def shared_port(field: UsedField) -> Remark:
         return None
     return localized(
         "several containers ({names}) declare containerPort {port}, but only one of them can listen on it",
-        "여러 컨테이너({names})가 containerPort {port}(을/를) 선언하지만 그 포트는 하나만 열 수 있습니다",
         names=names, port=field.value,
     )
 
@@ -99,7 +94,6 @@ def loopback_server(field: UsedField) -> Remark:
         if served and (not found["port"] or int(found["port"]) in served):
             return localized(
                 "container {name} sets {setting}; if it listens only on that address, its Service cannot reach it",
-                "{name} 컨테이너에 {setting} 설정이 있습니다. 그 주소에서만 연결을 받으면 Service로 접근할 수 없습니다",
                 name=field.container_name, setting=found[0],
             )
     return None
@@ -117,7 +111,6 @@ def without_cluster_dns(field: UsedField) -> Remark:
         return None
     return localized(
         "with dnsPolicy: {policy}, the Pods use the node's DNS servers, which may not resolve the Service {name}",
-        "dnsPolicy: {policy} 설정에서는 Pod가 노드의 DNS 서버를 쓰므로 {name} Service를 조회하지 못할 수 있습니다",
         policy="ClusterFirst + hostNetwork" if is_on_host else field.value, name=names[0],
     )
 
@@ -136,8 +129,7 @@ def stale_addresses(field: UsedField) -> Remark:
                 return localized(
                     "container {name} looks up the headless Service {service} only as it starts, so it may keep "
                     "using the addresses of Pods that have been replaced",
-                    "{name} 컨테이너가 헤드리스 Service {service}(을/를) 시작할 때만 조회하므로, 교체된 Pod의 옛 "
-                    "주소를 계속 쓸 수 있습니다", name=field.container_name, service=name,
+                    name=field.container_name, service=name,
                 )
     return None
 
@@ -147,12 +139,10 @@ def dns_config(field: UsedField) -> Remark:
     if field.parent.get("dnsPolicy") == "None":
         return localized(
             "dnsConfig replaces the cluster's DNS with {servers}, which may be down or unable to resolve Services",
-            "dnsConfig가 클러스터 DNS 대신 지정한 서버({servers})는 중단되거나 Service를 조회하지 못할 수 있습니다",
             servers=field.value.get("nameservers", []),
         )
     return RoutineRemark(localized(
         "Names are assumed to resolve with the settings in dnsConfig.",
-        "dnsConfig의 설정으로 이름을 조회할 수 있다고 가정합니다.",
     )) if field.value else None
 
 
@@ -162,7 +152,6 @@ def host_alias(field: UsedField) -> Remark:
         return None
     return localized(
         "hostAliases ties {names} to {address}, so requests fail if that address changes or goes down",
-        "hostAliases가 {names}의 주소를 고정하므로({address}) 그 주소가 바뀌거나 중단되면 요청이 실패합니다",
         names=field.value.get("hostnames", []), address=address,
     )
 
@@ -178,15 +167,13 @@ def governing_service(field: UsedField) -> Remark:
             return localized(
                 "its Pods are addressed through the Service {used}, but serviceName is {name}, so those names do not "
                 "resolve",
-                "Pod 주소에 {used} Service를 쓰지만 serviceName은 {name}이므로 그 이름은 조회되지 않습니다",
                 used=name, name=field.value,
             )
         if name == field.value and dig(service, "spec", "clusterIP") != "None":
             return localized(
                 "serviceName is {name}, but the input has no headless Service of that name, so the names of its Pods "
                 "may not resolve",
-                "serviceName은 {name}인데 입력에 그 이름의 헤드리스 Service가 없어서 Pod 이름이 조회되지 않을 수 "
-                "있습니다", name=name,
+                name=name,
             )
     return None
 
@@ -199,7 +186,6 @@ def target_port(field: UsedField) -> Remark:
         if (declared := [each.get("protocol", "TCP") for each in ports]) and protocol not in declared:
             return localized(
                 "it sends {protocol} to port {port}, which {name} declares as {declared}, so requests may be lost",
-                "{port} 포트로 {protocol} 트래픽을 보내지만 {name}의 선언은 {declared}여서 응답이 없을 수 있습니다",
                 protocol=protocol, port=target, name=workload.name, declared=declared,
             )
         is_routed = dig(field.owner.document, "spec", "clusterIP") != "None"
@@ -207,8 +193,7 @@ def target_port(field: UsedField) -> Remark:
             return localized(
                 "its targetPort is {port}, but {name} declares only {ports}; requests fail unless the real program "
                 "listens there too",
-                "targetPort는 {port}인데 {name}에 선언된 포트는 {ports}뿐입니다. 실제 프로그램이 그 포트를 열지 않으면 "
-                "요청이 실패합니다", port=target, name=workload.name, ports=_port_numbers(workload),
+                port=target, name=workload.name, ports=_port_numbers(workload),
             )
     return None
 
@@ -221,7 +206,6 @@ def partly_named_port(field: UsedField) -> Remark:
         return None
     return localized(
         "it also selects {name}, which has no port named {port} and therefore gets none of that port's requests",
-        "{name}도 선택하지만, 거기에는 이름이 {port}인 포트가 없어서 그 포트의 요청을 받지 못합니다",
         name=next(each.name for each in lacking if each.ports), port=target,
     )
 
@@ -239,7 +223,6 @@ def unrelated_backends(field: UsedField) -> Remark:
     one, other, *_ = (f"{each.kind} {each.name}" for each in backends.values())
     return localized(
         "its selector matches both {one} and {other}, so some requests may reach Pods that cannot serve them",
-        "셀렉터가 {one}, {other} 모두와 일치해서 일부 요청이 이를 처리할 수 없는 Pod로 갈 수 있습니다",
         one=one, other=other,
     )
 
@@ -249,7 +232,7 @@ def versioned_selector(field: UsedField) -> Remark:
     for label in (each for each in ("app.kubernetes.io/version", "helm.sh/chart", "chart") if each in field.value):
         return localized(
             "its selector includes {label}, so a new version leaves it without endpoints until a new Pod is ready",
-            "셀렉터에 {label}(이/가) 있어서 버전을 올리면 새 Pod가 준비될 때까지 엔드포인트가 없습니다", label=label,
+            label=label,
         )
     return None
 
@@ -261,13 +244,11 @@ def node_port(field: UsedField) -> Remark:
     if other := next((each for each in field.input.node_ports[field.value] if each is not field.owner.document), None):
         return localized(
             "the Service {name} also asks for nodePort {port}, so the API server will reject one of the two",
-            "{name} Service도 nodePort {port}(을/를) 요청하므로 API 서버가 둘 중 하나를 거부합니다",
             name=key_of(other), port=field.value,
         )
     if field.value not in NODE_PORTS:
         return localized(
-            "nodePort {port} is outside the default range, so the API server may reject the Service",
-            "nodePort {port}(은/는) 기본 범위 밖이어서 API 서버가 Service를 거부할 수 있습니다", port=field.value,
+            "nodePort {port} is outside the default range, so the API server may reject the Service", port=field.value,
         )
     return _FIXED_ADDRESS
 
@@ -281,7 +262,6 @@ def external_ips(field: UsedField) -> Remark:
     """Notes external addresses, which Kubernetes does not move between nodes."""
     return localized(
         "its externalIPs ({addresses}) were ignored; if an address belongs to one node, it is lost with that node",
-        "externalIPs({addresses})는 무시했습니다. 주소가 한 노드에 속해 있으면 그 노드와 함께 사라집니다",
         addresses=field.value,
     )
 
@@ -292,7 +272,6 @@ def required_ipv6(field: UsedField) -> Remark:
         return None
     return localized(
         "its ipFamilies or ipFamilyPolicy require IPv6, which was not simulated; an IPv4-only cluster rejects it",
-        "ipFamilies나 ipFamilyPolicy가 요구하는 IPv6는 시뮬레이션하지 않았습니다. IPv4 전용 클러스터는 이를 거부합니다",
     )
 
 
@@ -303,8 +282,6 @@ def load_balancer(field: UsedField) -> Remark:
     return RoutineRemark(localized(
         "External load balancers are assumed to be set up correctly and to deregister Pods and nodes promptly. A real "
         "one may take 30 s or more, which calls for a longer preStop hook.",
-        "외부 로드 밸런서가 올바르게 설정되어 있고 Pod와 노드를 바로 등록 해제한다고 가정합니다. 실제로는 30초 이상 "
-        "걸릴 수 있으며, 그 경우 더 긴 preStop 훅이 필요합니다.",
     ))
 
 
@@ -315,8 +292,6 @@ def local_external_traffic(field: UsedField) -> Remark:
     return localized(
         "with externalTrafficPolicy: Local, a node without a ready Pod drops requests, and external clients may keep "
         "using that node",
-        "externalTrafficPolicy가 Local이면 준비된 Pod가 없는 노드는 요청을 버리는데, 외부 클라이언트는 그 노드를 계속 "
-        "쓸 수 있습니다",
     )
 
 
@@ -327,8 +302,6 @@ def session_affinity(field: UsedField) -> Remark:
     return localized(
         "sessionAffinity: ClientIP keeps each client on one Pod, which may overload that Pod or lose sessions when it "
         "stops",
-        "sessionAffinity: ClientIP는 클라이언트를 한 Pod에 고정하므로 그 Pod에 부하가 몰리거나 Pod가 멈출 때 세션이 "
-        "사라질 수 있습니다",
     )
 
 
@@ -337,8 +310,7 @@ def nearby_traffic(field: UsedField) -> Remark:
     return localized(
         "{field}: {value} keeps requests close to their clients, which may overload the few Pods there; load is not "
         "simulated",
-        "{field}: {value} 설정은 요청을 가까운 Pod로만 보내므로 일부 Pod에 부하가 몰릴 수 있습니다. 부하는 "
-        "시뮬레이션하지 않습니다", field=field.name, value=field.value,
+        field=field.name, value=field.value,
     )
 
 

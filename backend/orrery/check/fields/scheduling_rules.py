@@ -25,7 +25,6 @@ _LOAD_BALANCER_GATES = ("target-health.", "cloud.google.com/load-balancer-neg-re
 
 _MATCHING_NODES = RoutineRemark(localized(
     "Your cluster is assumed to have enough nodes with the labels and devices that the Pods require.",
-    "Pod가 요구하는 레이블과 장치를 갖춘 노드가 실제 클러스터에 충분하다고 가정합니다.",
 ))
 
 
@@ -58,13 +57,11 @@ def _required_nodes(field: UsedField, terms: Sequence[Sequence[Object]]) -> Rema
         return localized(
             "its {field} requires {label}, but kubelets use values such as linux, amd64 and arm64, so no real node "
             "is likely to match",
-            "{field}가 {label}(을/를) 요구하지만 kubelet은 linux, amd64, arm64 같은 값을 쓰므로, 맞는 노드가 실제로는 "
-            "없을 것입니다", field=field.name, label=_unknown_platform(terms[0]),
+            field=field.name, label=_unknown_platform(terms[0]),
         )
     if terms and all(map(_spot_label, terms)) and field.owner.kind != "DaemonSet":
         return localized(
             "its {field} allows only spot nodes ({label}), which the provider can reclaim all at once",
-            "{field}가 스폿 노드({label})만 허용하는데, 이런 노드는 한꺼번에 회수될 수 있습니다",
             field=field.name, label=_spot_label(terms[0]),
         )
     is_special = any(each.get("key") not in _ON_EVERY_NODE for term in terms for each in term)
@@ -88,7 +85,7 @@ def special_resources(field: UsedField) -> Remark:
     if name := next((each for each in field.value if each.startswith("hugepages-")), ""):
         return localized(
             "its request for {name} was ignored; a new Pod stays Pending unless a node has enough free huge pages",
-            "{name} 요청은 무시했습니다. huge page가 충분한 노드가 없으면 새 Pod는 Pending으로 남습니다", name=name,
+            name=name,
         )
     return _MATCHING_NODES if any("/" in each for each in field.value) and not _knows_nodes(field) else None
 
@@ -102,8 +99,7 @@ def oversized_request(field: UsedField) -> Remark:
             return localized(
                 "{name} requests {resource}: {amount}, which is more than most nodes have, so its Pods may stay "
                 "Pending; check the unit",
-                "{name}의 요청량({resource}: {amount})이 대부분의 노드보다 커서 Pod가 Pending으로 남을 수 있습니다. "
-                "단위를 확인하세요", name=field.container_name or field.owner.name, resource=name, amount=str(amount),
+                name=field.container_name or field.owner.name, resource=name, amount=str(amount),
             )
     return None
 
@@ -123,14 +119,12 @@ def ineffective_spread(field: UsedField) -> Remark:
         return localized(
             "the labelSelector of its {field} for {key} matches no Pod in the input, so it does not keep the replicas "
             "apart",
-            "{key}에 대한 {field}의 labelSelector와 일치하는 Pod가 입력에 없어서 레플리카가 분산되지 않습니다",
             field=rule, key=key,
         )
     if key in (HOSTNAME, ZONE) or _knows_nodes(field):
         return None
     return localized(
         "its {field} uses the topologyKey {key}; if your nodes lack this label, Pods stay Pending or are not spread",
-        "{field}의 topologyKey는 {key}입니다. 노드에 이 레이블이 없으면 Pod가 Pending으로 남거나 분산되지 않습니다",
         field=rule, key=key,
     )
 
@@ -142,8 +136,6 @@ def spare_nodes(field: UsedField) -> Remark:
     return RoutineRemark(localized(
         "Your cluster is assumed to have as many nodes and zones as the simulated one. With fewer, strict placement "
         "rules and host ports can block rollouts and drains.",
-        "실제 클러스터에도 시뮬레이션만큼 노드와 존이 있다고 가정합니다. 더 적으면 엄격한 배치 규칙과 호스트 포트가 "
-        "롤아웃과 드레인을 막을 수 있습니다.",
     ))
 
 
@@ -159,15 +151,13 @@ def host_port(field: UsedField) -> Remark:
     if field.owner.kind in ("DaemonSet", "Pod"):
         return RoutineRemark(localized(
             "Host ports are assumed to be free on every node. Requests sent directly to them are not measured.",
-            "호스트 포트는 모든 노드에서 비어 있다고 가정합니다. 이 포트로 직접 보내는 요청은 측정하지 않습니다.",
         ))
     if field.name != "hostPort":
         return spare_nodes(field)
     return localized(
         "hostPort {port} allows only one Pod per node, so a rollout may find no free node, and direct clients lose a "
         "Pod that moves",
-        "hostPort {port} 때문에 노드마다 Pod를 하나만 둘 수 있어 롤아웃에 쓸 노드가 없을 수 있고, Pod가 옮겨지면 직접 "
-        "접속하던 클라이언트가 끊깁니다", port=field.value,
+        port=field.value,
     )
 
 
@@ -177,7 +167,6 @@ def other_scheduler(field: UsedField) -> Remark:
         return None
     return localized(
         "schedulerName is {name}; the real scheduler may place Pods differently, and places none while it is down",
-        "schedulerName이 {name}입니다. 실제 스케줄러는 Pod를 다르게 배치할 수 있고, 중단된 동안에는 배치하지 않습니다",
         name=field.value,
     )
 
@@ -186,12 +175,8 @@ def missing_component(field: UsedField) -> Remark:
     """Notes a field that relies on a runtime, driver or controller that is not simulated."""
     value = field.value if isinstance(field.value, str) else str(next(iter(field.value.values()), ""))
     if value.startswith(_LOAD_BALANCER_GATES):
-        return RoutineRemark(localized(
-            "A load balancer's readiness gates are assumed to open immediately.",
-            "로드 밸런서의 readiness 게이트는 바로 열린다고 가정합니다.",
-        ))
+        return RoutineRemark(localized("A load balancer's readiness gates are assumed to open immediately."))
     return localized(
         "the field {field} ({value}) relies on a component that was not simulated; Pods may get stuck without it",
-        "{field} 필드({value})에 필요한 컴포넌트는 시뮬레이션하지 않았습니다. 그 컴포넌트가 없으면 Pod가 멈춰 있을 수 "
-        "있습니다", field=field.name, value=value,
+        field=field.name, value=value,
     )

@@ -17,10 +17,7 @@ _DATA_DIRECTORY = re.compile(rf"/(?:var/lib|var/opt|bitnami)/(?:{_STORES})/?$|/(
 _LOGS = re.compile(r"/logs?\b")
 _OF_THE_NODE = re.compile(r"/(?:$|(?:dev|proc|sys|run|etc|lib|usr|tmp|var/(?:run|log|lib/(?:kubelet|docker)))(?:/|$))")
 
-_SPACE = RoutineRemark(localized(
-    "Volumes and ephemeral storage are assumed never to fill up.",
-    "볼륨과 임시 스토리지는 가득 차지 않는다고 가정합니다.",
-))
+_SPACE = RoutineRemark(localized("Volumes and ephemeral storage are assumed never to fill up."))
 
 
 def _writers(field: UsedField) -> list[tuple[Object, Object]]:
@@ -50,8 +47,7 @@ def database_on_empty_dir(field: UsedField) -> Remark:
         path = mount.get("mountPath", "")
         if _DATA_DIRECTORY.search(path) or ("data" in path and re.fullmatch(_STORES, program_of(container))):
             return localized(
-                "the data in {path} is on an emptyDir, so it is lost whenever the Pod is replaced",
-                "{path}의 데이터는 emptyDir에 있어서 Pod가 교체될 때마다 사라집니다", path=path,
+                "the data in {path} is on an emptyDir, so it is lost whenever the Pod is replaced", path=path,
             )
     return None
 
@@ -65,8 +61,7 @@ def empty_dir_size(field: UsedField) -> Remark:
             return localized(
                 "the emptyDir at {path} has a sizeLimit of {limit}; if it fills up, the Pod is evicted or OOM-killed "
                 "regardless of any budget",
-                "{path}의 emptyDir는 sizeLimit가 {limit}입니다. 가득 차면 중단 예산과 관계없이 Pod가 축출되거나 "
-                "OOM으로 종료됩니다", path=path, limit=field.value["sizeLimit"],
+                path=path, limit=field.value["sizeLimit"],
             )
     return _SPACE if size or field.value.get("medium") else None
 
@@ -80,13 +75,10 @@ def host_path(field: UsedField) -> Remark:
     """Notes a path on the node, and singles out data that a Pod leaves behind when it moves."""
     path = field.value.get("path", "")
     if field.owner.kind in ("DaemonSet", "Pod") or _OF_THE_NODE.match(path) or _LOGS.search(path):
-        return RoutineRemark(localized(
-            "Every node is assumed to have the files that hostPath volumes refer to.",
-            "hostPath 볼륨이 가리키는 파일은 모든 노드에 있다고 가정합니다.",
-        ))
+        return RoutineRemark(localized("Every node is assumed to have the files that hostPath volumes refer to."))
     return localized(
         "the files in the hostPath {path} stay on their node, so a Pod that moves to another node loses them",
-        "hostPath {path}의 파일은 해당 노드에 남으므로 다른 노드로 옮겨진 Pod는 그 파일을 쓸 수 없습니다", path=path,
+        path=path,
     )
 
 
@@ -94,7 +86,6 @@ def file_server(field: UsedField) -> Remark:
     """Notes an NFS server, which the simulation replaces with one that never fails."""
     return localized(
         "the nfs server {server} never fails in the simulation; if the real one does, every Pod that mounts it hangs",
-        "nfs 서버 {server}(은/는) 시뮬레이션에서 중단되지 않습니다. 실제로 중단되면 이를 마운트한 모든 Pod가 멈춥니다",
         server=field.value.get("server", ""),
     )
 
@@ -104,7 +95,6 @@ def inline_disk(field: UsedField) -> Remark:
     return localized(
         "the {field} volume {name} was assumed to be reachable from every node; a Pod in another zone may be unable "
         "to attach it",
-        "{field} 볼륨 {name}(은/는) 모든 노드에서 쓸 수 있다고 가정했습니다. 다른 존의 Pod는 연결하지 못할 수 있습니다",
         field=field.name, name=field.parent.get("name", ""),
     )
 
@@ -114,8 +104,7 @@ def replaced_volume(field: UsedField) -> Remark:
     return localized(
         "the {field} volume {name} was replaced with an empty directory; a new Pod cannot start unless the real "
         "volume can be mounted on its node",
-        "{field} 볼륨 {name}(은/는) 빈 디렉터리로 대체했습니다. 노드에 실제 볼륨을 마운트하지 못하면 새 Pod가 시작될 "
-        "수 없습니다", field=field.name, name=field.parent.get("name", ""),
+        field=field.name, name=field.parent.get("name", ""),
     )
 
 
@@ -127,7 +116,6 @@ def claim_contents(field: UsedField) -> Remark:
         return _SPACE
     return localized(
         "the dataSource {name} of its claim was ignored; the Pod cannot start until that data has been copied",
-        "클레임의 dataSource {name}(은/는) 무시했습니다. 그 데이터가 복사되기 전에는 Pod가 시작될 수 없습니다",
         name=source.get("name", ""),
     )
 
@@ -139,7 +127,7 @@ def unmounted_claim(field: UsedField) -> Remark:
         return None
     return localized(
         "no container mounts the volume {name}, so any data that was meant for it is lost when a Pod is replaced",
-        "{name} 볼륨을 마운트하는 컨테이너가 없어서, 여기에 저장하려던 데이터는 Pod가 교체될 때 사라집니다", name=name,
+        name=name,
     )
 
 
@@ -154,12 +142,10 @@ def ownership_change(field: UsedField) -> Remark:
         return localized(
             "fsGroup changes the ownership of every file on a {size} volume whenever a Pod starts, which can take "
             "many minutes without fsGroupChangePolicy: OnRootMismatch",
-            "fsGroup은 Pod가 시작될 때마다 {size} 볼륨에 있는 모든 파일의 소유권을 바꾸므로, fsGroupChangePolicy: "
-            "OnRootMismatch가 없으면 오래 걸릴 수 있습니다", size=large[0],
+            size=large[0],
         )
     return RoutineRemark(localized(
         "Applying fsGroup to the files of a volume is assumed to take no time.",
-        "볼륨의 파일에 fsGroup을 적용하는 데에는 시간이 걸리지 않는다고 가정합니다.",
     )) if sizes else None
 
 
@@ -170,6 +156,5 @@ def deleted_claims(field: UsedField) -> Remark:
         return None
     return localized(
         "its persistentVolumeClaimRetentionPolicy is Delete ({occasions}), so removing replicas can destroy their data",
-        "persistentVolumeClaimRetentionPolicy가 Delete({occasions})여서 레플리카를 없애면 데이터도 삭제될 수 있습니다",
         occasions=occasions,
     )

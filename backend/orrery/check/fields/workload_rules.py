@@ -27,7 +27,6 @@ def _no_rollout(setting: str) -> str:
     """Explains that a setting has kept the check from trying a rollout."""
     return localized(
         "no rollout was tried because of {setting}, which keeps changes from reaching all Pods automatically",
-        "{setting} 설정에서는 변경이 모든 Pod에 자동으로 반영되지 않으므로 롤아웃을 시도하지 않았습니다",
         setting=setting,
     )
 
@@ -53,8 +52,7 @@ def short_progress_deadline(field: UsedField) -> Remark:
     return localized(
         "progressDeadlineSeconds is {seconds}, which leaves a new Pod so little time that a healthy rollout may be "
         "reported as failed",
-        "progressDeadlineSeconds가 {seconds}여서 새 Pod가 시작될 시간이 부족하므로 정상적인 롤아웃도 실패로 보고될 수 "
-        "있습니다", seconds=field.value,
+        seconds=field.value,
     )
 
 
@@ -69,13 +67,8 @@ def ordered_peers(field: UsedField) -> Remark:
         return localized(
             "with podManagementPolicy: OrderedReady, a full restart deadlocks if the first Pod needs its peers to "
             "pass its readinessProbe",
-            "podManagementPolicy가 OrderedReady이므로, 첫 Pod가 readinessProbe를 통과하는 데 다른 멤버가 필요하면 전체 "
-            "재시작이 교착 상태에 빠집니다",
         )
-    return RoutineRemark(localized(
-        "The first Pod of a StatefulSet is assumed to become ready without its peers.",
-        "StatefulSet의 첫 Pod는 다른 멤버 없이도 준비된다고 가정합니다.",
-    ))
+    return RoutineRemark(localized("The first Pod of a StatefulSet is assumed to become ready without its peers."))
 
 
 def overlapping_selector(field: UsedField) -> Remark:
@@ -86,7 +79,6 @@ def overlapping_selector(field: UsedField) -> Remark:
             return localized(
                 "its selector also matches the Pods of {kind} {name}, so autoscalers and other tools may count the "
                 "wrong Pods",
-                "셀렉터가 {kind} {name}의 Pod와도 일치해서 오토스케일러 등이 엉뚱한 Pod를 셀 수 있습니다",
                 kind=other.kind, name=other.name,
             )
     return None
@@ -99,8 +91,7 @@ def replicas_beside_autoscaler(field: UsedField) -> Remark:
     return localized(
         "it sets replicas although the autoscaler {name} manages them, so applying the manifest can scale it down to "
         "{count} under load",
-        "오토스케일러 {name}(이/가) 관리하는 replicas를 직접 지정해서, 매니페스트를 적용하면 부하가 높아도 {count}개로 "
-        "줄어들 수 있습니다", name=name_of(scalers[0]), count=field.value,
+        name=name_of(scalers[0]), count=field.value,
     )
 
 
@@ -127,8 +118,7 @@ def autoscaler_without_requests(field: UsedField) -> Remark:
                 return localized(
                     "container {name} has no {resource} request, so the autoscaler cannot calculate utilization and "
                     "may never add replicas",
-                    "{name} 컨테이너에 {resource} 요청이 없어서 오토스케일러가 사용률을 계산하지 못하고 레플리카를 "
-                    "늘리지 못할 수 있습니다", name=container.get("name", ""), resource=resource,
+                    name=container.get("name", ""), resource=resource,
                 )
     return None
 
@@ -140,8 +130,6 @@ def unhealthy_pods(field: UsedField) -> Remark:
     return RoutineRemark(localized(
         "Pods are assumed not to be crashing when a drain begins. Otherwise, a budget without "
         "unhealthyPodEvictionPolicy: AlwaysAllow can block the drain.",
-        "드레인을 시작할 때 Pod가 계속 종료되는 상태는 아니라고 가정합니다. 그런 상태라면 unhealthyPodEvictionPolicy: "
-        "AlwaysAllow가 없는 중단 예산이 드레인을 막을 수 있습니다.",
     ))
 
 
@@ -156,8 +144,7 @@ def _injection(metadata: Object) -> Remark:
         return localized(
             "the sidecar that {name} injects was not simulated; it may start too late or stop too early, and new Pods "
             "depend on its injector",
-            "{name} 설정으로 주입되는 사이드카는 시뮬레이션하지 않았습니다. 너무 늦게 시작하거나 일찍 멈출 수 있고, 새 "
-            "Pod는 인젝터에 의존합니다", name=name,
+            name=name,
         )
     return None
 
@@ -187,8 +174,7 @@ def eviction_opt_out(field: UsedField) -> Remark:
             return localized(
                 "the simulated drains ignore {name}: {value}, but it can keep your autoscaler from removing or "
                 "replacing the node",
-                "시뮬레이션의 드레인은 {name}: {value} 설정을 무시하지만, 실제로는 오토스케일러가 노드를 제거하거나 "
-                "교체하지 못하게 할 수 있습니다", name=name, value=value,
+                name=name, value=value,
             )
     return None
 
@@ -199,6 +185,5 @@ def pod_finalizers(field: UsedField) -> Remark:
         return None
     return localized(
         "the controller behind the finalizers ({names}) was not simulated; drains wait until it releases each Pod",
-        "finalizers({names})를 처리하는 컨트롤러는 시뮬레이션하지 않았습니다. 드레인은 이 컨트롤러가 Pod를 놓아줄 "
-        "때까지 기다립니다", names=field.value,
+        names=field.value,
     )

@@ -83,10 +83,7 @@ class FixTrials:
                 else:
                     del search.candidates[0]
             waiting = [each for each in waiting if each.candidates]
-        untried = localized(
-            "No fix was tried; increase --fixes to try more.",
-            "해결책을 시도하지 않았습니다. 시도할 개수는 --fixes로 정합니다."
-        )
+        untried = localized("No fix was tried; increase --fixes to try more.")
         for search in searches:
             if (finding := findings[search.diagnosed.finding.number]).fix is None:
                 findings[finding.number] = replace(finding, no_fix=untried if search.candidates else search.why_none)
@@ -138,15 +135,10 @@ class FixTrials:
         work = partial(
             try_failures, copier=self._copier, options=replace(self._options, quick=False), kinds=kinds, only=only,
             on_outcome=lambda _, done, count: self._say(localized(
-                "testing fixes, round {number}: {done} of {count} failures",
-                "해결책 {number}차 시도: 장애 {count}개 중 {done}개",
-                number=number, done=done, count=count,
+                "testing fixes, round {number}: {done} of {count} failures", number=number, done=done, count=count,
             )),
         )
-        self._say(localized(
-            "testing fixes, round {number}: applying {count}", "해결책 {number}차 시도: {count}개 적용 중",
-            number=number, count=len(chosen),
-        ))
+        self._say(localized("testing fixes, round {number}: applying {count}", number=number, count=len(chosen)))
         tried = self._copier.changed(self._clusters[placement], change, work)
         left = [*symptoms_in(self._application, tried)]
         return [self._judge(each, tried, left, with_others=len(chosen) > 1) for each in chosen]

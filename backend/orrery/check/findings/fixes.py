@@ -73,34 +73,18 @@ class FixSearch:
             return localized(
                 "No fix was found. This workload seems to store data, which a second replica could split between two "
                 "Pods. Use the application's own replication, or accept the outage.",
-                "해결책을 찾지 못했습니다. 데이터를 보관하는 것으로 보여 Pod가 둘이면 데이터가 나뉠 수 있습니다. "
-                "자체 복제 기능을 쓰거나 중단을 감수하세요.",
             )
         advice = {
-            "bare-pod": localized(
-                "Use a Deployment, which replaces a lost Pod.", "Deployment를 쓰면 Pod가 다시 만들어집니다.",
-            ),
-            "named-pod": localized(
-                "Clients should connect to the Service unless they need a particular Pod.",
-                "어느 Pod든 쓸 수 있는 클라이언트라면 Service 이름을 지정하세요.",
-            ),
+            "bare-pod": localized("Use a Deployment, which replaces a lost Pod."),
+            "named-pod": localized("Clients should connect to the Service unless they need a particular Pod."),
             "no-quorum": localized(
                 "Add members in the way that the application requires. A majority needs at least three.",
-                "애플리케이션이 정한 절차로 멤버를 추가하세요. 과반을 유지하려면 세 개 이상이 필요합니다.",
             ),
-            "local-traffic": localized(
-                "Let the clients wait for the local Pod, or remove the policy.",
-                "클라이언트가 같은 노드의 Pod를 기다리게 하거나 이 정책을 없애세요.",
-            ),
-            "pinned": localized(
-                "The workload must be able to run in a second location.", "실행될 수 있는 곳이 하나 더 필요합니다."
-            ),
-            "control-plane": localized(
-                "A control plane needs three nodes in three locations to survive this.",
-                "컨트롤 플레인이 이를 견디려면 세 곳에 노드 세 개가 필요합니다.",
-            ),
+            "local-traffic": localized("Let the clients wait for the local Pod, or remove the policy."),
+            "pinned": localized("The workload must be able to run in a second location."),
+            "control-plane": localized("A control plane needs three nodes in three locations to survive this."),
         }.get(cause)
-        none = localized("No fix was found.", "해결책을 찾지 못했습니다.")
+        none = localized("No fix was found.")
         return localized("{none} {advice}", none=none, advice=advice) if advice else none
 
     def _fix(
@@ -159,12 +143,9 @@ class FixSearch:
         patch = _patch(self._document, spec={"replicas": 2, **spread})
         if self._workload.start_ns < BOOT_NS // 2:  # or else an upgrade evicts both before one is ready again
             yield self._fix(
-                localized("Run two replicas and keep them apart", "레플리카 두 개를 서로 떨어뜨려 실행"), patch
+                localized("Run two replicas and keep them apart"), patch
             )
-        title = localized(
-            "Run two replicas, keep them apart, and add a disruption budget",
-            "레플리카 두 개를 떨어뜨려 실행하고 중단 예산 설정"
-        )
+        title = localized("Run two replicas, keep them apart, and add a disruption budget")
         budgets = budgets_of(self._workload, self._layout)
         if budgets:
             yield self._fix(title, patch, _one_at_a_time(budgets[0]))
@@ -173,13 +154,13 @@ class FixSearch:
 
     def _spread(self) -> Iterator[SuggestedFix]:
         """Suggests a spread constraint."""
-        title = localized("Spread the Pods", "Pod 분산")
+        title = localized("Spread the Pods")
         yield self._fix(title, self._of_pod(topologySpreadConstraints=[self._spread_rule()]))
 
     def _budget(self) -> Iterator[SuggestedFix]:
         """Suggests a budget that allows one eviction, by changing the existing one or by adding one."""
         assert self._workload is not None
-        title = localized("Let a drain evict one Pod at a time", "드레인이 Pod를 하나씩 축출하도록 설정")
+        title = localized("Let a drain evict one Pod at a time")
         budgets = budgets_of(self._workload, self._layout)
         yield self._fix(title, _one_at_a_time(budgets[0])) if budgets else self._fix(
             title, created=[self._new_budget()]
@@ -192,7 +173,7 @@ class FixSearch:
         if not others and not self._workload.problem:
             yield from self._budget()
         elif not others:
-            title = localized("Let a drain evict Pods that are not ready", "준비되지 않은 Pod는 축출하도록 허용")
+            title = localized("Let a drain evict Pods that are not ready")
             yield self._fix(title, _patch(first, spec={"unhealthyPodEvictionPolicy": "AlwaysAllow"}))
 
     def _strategy(self, title: str, **rolling: int) -> Iterator[SuggestedFix]:
@@ -206,7 +187,7 @@ class FixSearch:
     def _surge(self) -> Iterator[SuggestedFix]:
         """Suggests an extra Pod during rollouts, unless that Pod could land on a node without the workload's disk."""
         if not keeps_data(self._document) and not any(claims_named_by(self._document)):
-            title = localized("Start a new Pod before an old one stops", "이전 Pod를 중지하기 전에 새 Pod 시작")
+            title = localized("Start a new Pod before an old one stops")
             yield from self._strategy(title, maxSurge=1, maxUnavailable=0)
         yield from self._stop_first()
 
@@ -217,18 +198,14 @@ class FixSearch:
 
     def _only_ready_pods(self) -> Iterator[SuggestedFix]:
         """Suggests turning off publishNotReadyAddresses on every affected Service."""
-        title = localized(
-            "Publish only ready Pods (peers can find each other through a headless Service)",
-            "준비된 Pod만 공개(피어 탐색에는 헤드리스 Service 사용)",
-        )
+        title = localized("Publish only ready Pods (peers can find each other through a headless Service)")
         services = {each.service: self._layout.services[each.service].document for each in self._symptoms}
         yield self._fix(title, *(_patch(each, spec={"publishNotReadyAddresses": False}) for each in services.values()))
 
     def _stop_first(self) -> Iterator[SuggestedFix]:
         """Suggests a rollout that needs no room for an extra Pod."""
         if self._replicas > 1:
-            title = localized("Replace the Pods one by one, stopping the old Pod first",
-                              "이전 Pod부터 중지하며 하나씩 교체")
+            title = localized("Replace the Pods one by one, stopping the old Pod first")
             yield from self._strategy(title, maxSurge=0, maxUnavailable=1)
 
     def _larger_quota(self) -> Iterator[SuggestedFix]:
@@ -238,12 +215,12 @@ class FixSearch:
             return
         if quota := self._application.document_of(f"{namespace_of(self._document)}/ResourceQuota/{found.name}"):
             hard = {name: quantity.add(quota["spec"]["hard"][name], amount) for name, amount in found.amounts}
-            title = localized("Raise the quota by one Pod", "쿼터를 Pod 하나만큼 늘리기")
+            title = localized("Raise the quota by one Pod")
             yield self._fix(title, _patch(quota, spec={"hard": hard}), is_for_all=True)
 
     def _recreate(self) -> Iterator[SuggestedFix]:
         """Suggests the Recreate strategy, which frees a disk before the new Pod needs it."""
-        title = localized("Stop the old Pod first", "이전 Pod를 먼저 중지")
+        title = localized("Stop the old Pod first")
         if self._document["kind"] == "Deployment" and self._worst.occasion.failure.kind == "rollout":
             yield self._fix(
                 title, _patch(self._document, spec={"strategy": {"type": "Recreate", "rollingUpdate": None}})
@@ -265,19 +242,14 @@ class FixSearch:
 
     def _prestop(self) -> Iterator[SuggestedFix]:
         """Suggests a preStop delay for the containers that stop too early."""
-        title = localized(
-            "Wait {seconds} s before the server stops", "서버를 중지하기 전에 {seconds}초 대기",
-            seconds=self._prestop_s,
-        )
+        title = localized("Wait {seconds} s before the server stops", seconds=self._prestop_s)
         if all(each.sidecar for each in self._stretches):
-            title = localized("Let the sidecar outlive the server", "사이드카를 서버보다 나중에 중지")
+            title = localized("Let the sidecar outlive the server")
         yield from self._of_servers(title, probes=False)
 
     def _readiness_probe(self) -> Iterator[SuggestedFix]:
         """Suggests a probe and a delay. Without the delay, requests would fail at a Pod's end instead of its start."""
-        title = localized(
-            "Add a readiness probe, and delay the server's shutdown", "준비성 프로브를 추가하고 서버 중지 전에 대기"
-        )
+        title = localized("Add a readiness probe, and delay the server's shutdown")
         yield from self._of_servers(title, probes=True)
 
     def _of_servers(self, title: str, *, probes: bool) -> Iterator[SuggestedFix]:
@@ -305,9 +277,9 @@ class FixSearch:
         strict = [each for each in rules if each.get("whenUnsatisfiable") == "DoNotSchedule"]
         if strict:
             for title, change in (
-                (localized("Spread only over usable nodes", "사용할 수 있는 노드만 분산 계산에 포함"),
+                (localized("Spread only over usable nodes"),
                  {"nodeTaintsPolicy": "Honor"}),
-                (localized("Make the spread constraint a preference", "분산을 선호 조건으로 변경"),
+                (localized("Make the spread constraint a preference"),
                  {"whenUnsatisfiable": "ScheduleAnyway", "minDomains": None}),
             ):
                 changed = [{"topologyKey": each["topologyKey"], **change} for each in strict]
@@ -317,7 +289,7 @@ class FixSearch:
             wishes = [
                 *(apart.get(_PREFERRED) or ()), *({"weight": 100, "podAffinityTerm": each} for each in apart[_REQUIRED])
             ]
-            title = localized("Make the anti-affinity a preference", "안티-어피니티를 선호 조건으로 변경")
+            title = localized("Make the anti-affinity a preference")
             yield self._fix(title, self._of_pod(affinity={"podAntiAffinity": {_REQUIRED: None, _PREFERRED: wishes}}))
 
     def _exempt_namespace(self) -> Iterator[SuggestedFix]:
@@ -335,7 +307,7 @@ class FixSearch:
                 rules = [*dig(each, "namespaceSelector", "matchExpressions", default=()), rule]
                 webhooks.append({"name": each["name"], "namespaceSelector": {"matchExpressions": rules}})
         if webhooks:
-            title = localized("Exclude the webhook's own namespace", "웹훅 자신의 네임스페이스를 대상에서 제외")
+            title = localized("Exclude the webhook's own namespace")
             yield self._fix(title, _patch(configuration, webhooks=webhooks), is_for_all=True)
 
     def _node_beside(self) -> Iterator[SuggestedFix]:
@@ -372,7 +344,7 @@ def startup_probe_fix(application: OwnApplication, workload: PlacedWorkload) -> 
     patient = {**handler, "periodSeconds": 10, "failureThreshold": ceil(2 * startup_ns / (10 * SECOND))}
     pod = {"containers": [{"name": container["name"], "startupProbe": patient}]}
     patch = _patch(workload.document, spec={"template": {"spec": pod}})
-    title = localized("Use a startupProbe that waits long enough", "충분히 기다리는 startupProbe 사용")
+    title = localized("Use a startupProbe that waits long enough")
     diff = diff_of(application.document_of(workload.key), patch)
     return SuggestedFix(title, ClusterChange(patches=(patch,)), (patch,), (*diff,))
 
@@ -400,10 +372,7 @@ def _waiting(container: Object, seconds: int) -> Document:
 
 def _nodes_like(like: tuple[str, ...]) -> SuggestedFix:
     """Builds a fix that adds a copy of each of these nodes."""
-    title = localized(
-        "Add nodes like {nodes} ({count} more)", "{nodes}(과/와) 같은 노드 {count}개 추가",
-        count=len(like), nodes=[*dict.fromkeys(like)],
-    )
+    title = localized("Add nodes like {nodes} ({count} more)", count=len(like), nodes=[*dict.fromkeys(like)])
     return SuggestedFix(title, ClusterChange(nodes_like=like), is_for_all=True)
 
 

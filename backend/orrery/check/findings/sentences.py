@@ -39,51 +39,39 @@ class Wording:
         worst, when = self.worst, failure_text(self.worst.occasion.failure)
         effect, service = worst.effect, short_name(worst.service)
         if worst.is_total and not worst.service:
-            return localized(
-                "When {when}, all its Pods are told to stop before a new one is ready.",
-                "{when} 때 새 Pod가 준비되기 전에 모든 Pod에 종료를 요청합니다.", when=when,
-            )
+            return localized("When {when}, all its Pods are told to stop before a new one is ready.", when=when)
         if not worst.service:
-            return localized("This happens when {when}.", "{when} 때 나타납니다.", when=when)
+            return localized("This happens when {when}.", when=when)
         if effect.state == "partly":
-            text = localized(
-                "When {when}, some requests to {service} fail", "{when} 때 {service}의 일부 요청이 실패합니다",
-                when=when, service=service,
-            )
+            text = localized("When {when}, some requests to {service} fail", when=when, service=service)
         else:
-            text = localized(
-                "When {when}, {service} is down", "{when} 때 {service}(이/가) 중단됩니다", when=when, service=service
-            )
+            text = localized("When {when}, {service} is down", when=when, service=service)
         if effect.span_ns is None:
-            text = localized("{text} until somebody repairs it", "{text}(직접 복구할 때까지)", text=text)
+            text = localized("{text} until somebody repairs it", text=text)
         else:
-            text = localized("{text} for {span}", "{text}({span} 동안)", text=text, span=effect.length)
+            text = localized("{text} for {span}", text=text, span=effect.length)
         down = (worst.service, *dependents)
         routes = dict.fromkeys(key for each in down for key in self.application.backends_at(each))
         names = [*map(short_name, dependents), *map(kind_and_name, routes)]
         if not names or effect.state == "partly":
             return localized("{text}.", text=text)
-        return localized("{text}, which also affects {names}.", "{text}. {names}도 영향을 받습니다.", text=text,
-                         names=few(names, 3))
+        return localized("{text}, which also affects {names}.", text=text, names=few(names, 3))
 
 
 def _one_replica(it: Wording) -> Said:
     """Says that the workload has a single Pod."""
-    return localized("{name} has one replica.", "{name}의 레플리카가 하나뿐입니다.", name=it.name), "spec.replicas"
+    return localized("{name} has one replica.", name=it.name), "spec.replicas"
 
 
 def _bare_pod(it: Wording) -> Said:
     """Says that no controller replaces the Pod."""
-    return localized(
-        "{name} is a Pod without a controller.", "{name}(은/는) 컨트롤러가 없는 Pod입니다.", name=it.name
-    ), ""
+    return localized("{name} is a Pod without a controller.", name=it.name), ""
 
 
 def _named_pod(it: Wording) -> Said:
     """Names the one Pod that all clients use."""
     return localized(
         "Clients of {name} connect only to the Pod {pod}, so its other Pods do not help.",
-        "{name}의 클라이언트가 {pod} Pod만 찾으므로 다른 Pod는 도움이 되지 않습니다.",
         name=short_name(it.worst.service), pod=it.layout.services[it.worst.service].member,
     ), ""
 
@@ -92,7 +80,6 @@ def _no_quorum(it: Wording) -> Said:
     """Says how many working Pods the Service needs."""
     return localized(
         "{name} needs {count} working Pods and has none to spare.",
-        "{name}에는 동작하는 Pod가 {count}개 필요한데 여분이 없습니다.",
         name=it.name, count=it.layout.services[it.worst.service].least_ready,
     ), "spec.replicas"
 
@@ -102,8 +89,7 @@ def _unready_endpoints(it: Wording) -> Said:
     return localized(
         "{name} has publishNotReadyAddresses, so its requests also go to Pods that are starting, stopping "
         "or on a dead node.",
-        "{name}에 publishNotReadyAddresses가 있어서 시작 중이거나 종료 중이거나 죽은 노드에 있는 "
-        "Pod에도 요청을 보냅니다.", name=short_name(it.worst.subject),
+        name=short_name(it.worst.subject),
     ), "spec.publishNotReadyAddresses"
 
 
@@ -112,8 +98,7 @@ def _local_traffic(it: Wording) -> Said:
     return localized(
         "{service} has internalTrafficPolicy: Local, so clients are cut off while their node has no ready Pod of "
         "{name}.",
-        "{service}의 internalTrafficPolicy가 Local이므로, 노드에 준비된 {name} Pod가 없는 동안 그 노드의 클라이언트는 "
-        "연결할 수 없습니다.", service=short_name(it.worst.service), name=it.name,
+        service=short_name(it.worst.service), name=it.name,
     ), "spec.internalTrafficPolicy"
 
 
@@ -127,7 +112,6 @@ def _not_spread(it: Wording) -> Said:
     rule = f"{_POD}.topologySpreadConstraints" if dig(it.spec, "template", "spec", "topologySpreadConstraints") else ""
     return localized(
         "{count} of the {all} Pods of {name} ended up in the same place, {place}.",
-        "{name}의 Pod {all}개 중 {count}개가 한곳({place})에서 실행되었습니다.",
         count=count, all=len(nodes), name=few([*map(short_name, behind)], 3), place=failure.name,
     ), rule or (f"{_POD}.affinity" if dig(it.spec, "template", "spec", "affinity") else "spec.replicas")
 
@@ -141,15 +125,10 @@ def _pinned(it: Wording) -> Said:
     if it.is_refused_by("VolumeBinding") or (field == "volumes" and has_writable_claim(it.workload.document)):
         field = "volumes"
         text = localized(
-            "A Pod of {name} needs a volume that no other node can reach, so the Pod cannot move.",
-            "{name}의 Pod는 볼륨이 있는 곳에서만 실행되는데, 그 볼륨에 접근할 수 있는 다른 노드가 없습니다.",
-            name=it.name,
+            "A Pod of {name} needs a volume that no other node can reach, so the Pod cannot move.", name=it.name,
         )
     else:
-        text = localized(
-            "The Pods of {name} may run only on {nodes}.", "{name}의 Pod는 {nodes}에서만 실행될 수 있습니다.",
-            name=it.name, nodes=few(it.workload.allowed, 3),
-        )
+        text = localized("The Pods of {name} may run only on {nodes}.", name=it.name, nodes=few(it.workload.allowed, 3))
     return text, f"{_POD}.{field}"
 
 
@@ -159,12 +138,10 @@ def _no_budget(it: Wording) -> Said:
     if budgets := budgets_of(it.workload, it.layout):
         return localized(
             "The disruption budget {budget} lets a drain evict too many Pods of {name}.",
-            "중단 예산 {budget}(이/가) {name}의 Pod를 너무 많이 축출하도록 허용합니다.",
             budget=name_of(budgets[0]), name=it.name,
         ), "spec.replicas"
     return localized(
-        "{name} has no disruption budget, so a drain does not wait until the replacement Pods are ready.",
-        "{name}에 중단 예산이 없어서 드레인이 새 Pod가 준비되기를 기다리지 않습니다.", name=it.name,
+        "{name} has no disruption budget, so a drain does not wait until the replacement Pods are ready.", name=it.name,
     ), "spec.replicas"
 
 
@@ -176,23 +153,18 @@ def _budget_blocks(it: Wording) -> Said:
         return localized(
             "The Pods of {name} are covered by several disruption budgets ({budgets}), so none can be evicted and a "
             "drain never finishes.",
-            "{name}의 Pod에 중단 예산이 여러 개({budgets}) 있어서 축출할 수 없고, 드레인이 끝나지 않습니다.",
             name=it.name, budgets=[*map(name_of, budgets)],
         ), "spec.selector"
     if (condition := find_condition(budgets[0], "DisruptionAllowed") or {}).get("reason") == "SyncFailed":
         return localized(
             "The disruption budget {budget} also selects Pods that it cannot count ({message}). It therefore blocks "
             "every eviction of {name}, and a drain never finishes.",
-            "중단 예산 {budget}(이/가) 개수를 셀 수 없는 Pod도 선택하므로({message}) {name}의 축출을 허용하지 않고, "
-            "드레인이 끝나지 않습니다.",
             budget=name_of(budgets[0]), message=str(condition.get("message")), name=it.name,
         ), "spec.selector"
     field = "minAvailable" if "minAvailable" in budgets[0]["spec"] else "maxUnavailable"
     return localized(
         "The disruption budget {budget} ({field}: {value}, with {healthy} of {count} Pods ready) blocks every "
         "eviction of {name}, so a drain never finishes.",
-        "중단 예산 {budget}({field}: {value}, Pod {count}개 중 {healthy}개 준비됨)(이/가) {name}의 축출을 허용하지 "
-        "않아 드레인이 끝나지 않습니다.",
         budget=name_of(budgets[0]), field=field, value=str(budgets[0]["spec"].get(field, 0)), name=it.name,
         healthy=dig(budgets[0], "status", "currentHealthy", default=0),
         count=dig(budgets[0], "status", "expectedPods") or it.workload.wanted,
@@ -203,13 +175,11 @@ def _rollout_strategy(it: Wording) -> Said:
     """Names the strategy or the limit that stops too many Pods."""
     if dig(it.spec, "strategy", "type") == "Recreate":
         return localized(
-            "{name} uses the Recreate strategy, which stops all Pods before it starts new ones.",
-            "{name}의 전략은 Recreate여서 모든 Pod를 중지한 뒤에 새 Pod를 시작합니다.", name=it.name,
+            "{name} uses the Recreate strategy, which stops all Pods before it starts new ones.", name=it.name,
         ), "spec.strategy.type"
     field = "strategy" if "strategy" in it.spec else "updateStrategy"
     return localized(
         "The rollout of {name} may stop too many Pods at once (maxUnavailable: {value}).",
-        "{name}의 롤아웃이 한 번에 너무 많은 Pod를 중지할 수 있습니다(maxUnavailable: {value}).",
         name=it.name, value=str(dig(it.spec, field, "rollingUpdate", "maxUnavailable", default=1)),
     ), f"spec.{field}.rollingUpdate.maxUnavailable"
 
@@ -220,14 +190,12 @@ def _volume_deadlock(it: Wording) -> Said:
         return localized(
             "{name} shares a ReadWriteOnce disk with another Pod and waits forever if that Pod runs on a different "
             "node.",
-            "{name}(은/는) ReadWriteOnce 디스크를 다른 Pod와 함께 쓰므로, 그 Pod가 다른 노드에 있으면 계속 기다립니다.",
             name=it.name,
         ), f"{_POD}.volumes"
     return localized(
         "The rollout of {name} never finishes. The new Pod needs a ReadWriteOnce disk that the old Pod is using on "
         "another node. The old Pod keeps the disk until the new Pod is ready.",
-        "{name}의 롤아웃이 끝나지 않습니다. 새 Pod는 다른 노드에서 ReadWriteOnce 디스크를 기다리고, 이전 Pod는 새 "
-        "Pod가 준비될 때까지 그 디스크를 놓지 않습니다.", name=it.name,
+        name=it.name,
     ), "spec.strategy"
 
 
@@ -235,8 +203,6 @@ def _rollout_blocked(it: Wording) -> Said:
     """Quotes the reason why a rollout's extra Pod has no room."""
     return localized(
         "The rollout of {name} never finishes: it needs room for one more Pod before it stops an old one ({message}).",
-        "{name}의 롤아웃이 끝나지 않습니다. 이전 Pod를 중지하기 전에 Pod 하나가 더 들어갈 자리가 "
-        "필요합니다({message}).",
         name=it.name, message=it.message,
     ), "spec.strategy"
 
@@ -246,7 +212,6 @@ def _no_readiness_probe(it: Wording) -> Said:
     return localized(
         "A new Pod of {name} counts as ready before its server is listening, because no readiness probe checks for "
         "that.",
-        "{name}의 새 Pod가 서버가 연결을 받기 전에 준비된 것으로 취급됩니다. 이를 기다리는 준비성 프로브가 없습니다.",
         name=it.name,
     ), f"{_POD}.containers"
 
@@ -258,21 +223,18 @@ def _no_prestop(it: Wording) -> Said:
         return localized(
             "The container {sidecar} of {name} stops while the server, which calls it on localhost, still gets "
             "requests.",
-            "{name}의 서버가 아직 요청을 받는 동안, 서버가 localhost로 호출하는 {sidecar} 컨테이너가 종료됩니다.",
             sidecar=stretch.sidecar, name=it.name,
         ), f"{_POD}.containers[{names.index(stretch.sidecar)}]"
     if stretch is not None and stretch.gap == "balanced":
         return localized(
             "With externalTrafficPolicy: Local, the load balancer keeps using a node until its health check fails "
             "(assumed to take {seconds} s), but a Pod of {name} stops sooner.",
-            "externalTrafficPolicy가 Local이면 로드 밸런서는 헬스 체크가 실패할 때까지({seconds}초로 가정) 노드를 계속 "
-            "쓰는데, {name}의 Pod는 그보다 먼저 종료됩니다.", seconds=HEALTH_CHECK_S, name=it.name,
+            seconds=HEALTH_CHECK_S, name=it.name,
         ), f"{_POD}.containers"
     return localized(
         "No preStop hook delays the shutdown of {name}. Unless its program waits on its own, a Pod stops while nodes "
         "still send it requests.",
-        "{name}의 종료를 늦추는 preStop 훅이 없습니다. 프로그램이 스스로 기다리지 않으면 노드가 아직 요청을 보내는 "
-        "동안 Pod가 멈춥니다.", name=it.name,
+        name=it.name,
     ), f"{_POD}.containers"
 
 
@@ -281,7 +243,6 @@ def _probe_follows(it: Wording) -> Said:
     return localized(
         "Enough Pods survive the failure, but they become unready. The probes of {name} depend on other Pods or on "
         "DNS.",
-        "장애 뒤에도 Pod는 충분히 남지만 준비 상태가 해제됩니다. {name}의 프로브가 다른 Pod나 DNS에 의존합니다.",
         name=it.name,
     ), f"{_POD}.containers"
 
@@ -291,8 +252,6 @@ def _webhook_deadlock(it: Wording) -> Said:
     return localized(
         "The webhook configuration {webhook} rejects Pods while its server is down. As a result, these workloads "
         "cannot replace their Pods: {names}.",
-        "웹훅 설정 {webhook}(은/는) 서버가 중단된 동안 Pod를 거부하므로 다음 워크로드의 Pod를 교체할 수 없습니다: "
-        "{names}",
         webhook=short_name(it.worst.subject), names=_workloads(it),
     ), "webhooks"
 
@@ -300,8 +259,7 @@ def _webhook_deadlock(it: Wording) -> Said:
 def _capacity(it: Wording) -> Said:
     """Names the workloads that find no room, and quotes the scheduler."""
     return localized(
-        "No node has enough room for the Pods of {names} ({message}).",
-        "{names}의 Pod가 여유가 충분한 노드를 찾지 못합니다({message}).", names=_workloads(it), message=it.message,
+        "No node has enough room for the Pods of {names} ({message}).", names=_workloads(it), message=it.message,
     ), f"{_POD}.containers[0].resources"
 
 
@@ -316,16 +274,14 @@ def _control_plane(it: Wording) -> Said:
     return localized(
         "At least half of the control plane is in one place, {place}. If that location fails, no Pods are replaced, "
         "and dead Pods keep getting requests.",
-        "컨트롤 플레인의 절반 이상이 한곳({place})에 있습니다. 이곳을 잃으면 Pod가 교체되지 않고, 죽은 Pod에도 요청이 "
-        "계속 전달됩니다.", place=it.worst.occasion.failure.name,
+        place=it.worst.occasion.failure.name,
     ), ""
 
 
 def _preempted(it: Wording) -> Said:
     """Says that the Pods give way to others with a higher priority."""
     return localized(
-        "Pods of {name} are preempted to make room for Pods with a higher priority.",
-        "우선순위가 더 높은 Pod의 자리를 만들기 위해 {name}의 Pod가 선점됩니다.", name=it.name,
+        "Pods of {name} are preempted to make room for Pods with a higher priority.", name=it.name,
     ), f"{_POD}.priorityClassName"
 
 
@@ -333,8 +289,7 @@ def _no_place(it: Wording) -> Said:
     """Quotes the scheduler's reason for refusing every node."""
     field = "topologySpreadConstraints" if it.is_refused_by("PodTopologySpread") else "affinity"
     return localized(
-        "No node satisfies the scheduling rules for a Pod of {name} ({message}).",
-        "{name}의 Pod가 자신의 규칙에 맞는 노드를 찾지 못합니다({message}).", name=it.name, message=it.message,
+        "No node satisfies the scheduling rules for a Pod of {name} ({message}).", name=it.name, message=it.message,
     ), f"{_POD}.{field}"
 
 
@@ -344,13 +299,11 @@ def _no_recovery(it: Wording) -> Said:
         return localized(
             "When a node dies, the {name} Pods on that node are never replaced. Either the Pods tolerate the node's "
             "taints indefinitely, or evictions have stopped because too many nodes are down.",
-            "죽은 노드에 있는 {name}의 Pod가 교체되지 않습니다. 시간 제한 없는 톨러레이션이 있거나, 중단된 노드가 너무 "
-            "많아 축출이 멈췄습니다.", name=it.name,
+            name=it.name,
         ), f"{_POD}.tolerations"
     return localized(
         "Some Pods of {name} never become ready again ({message}).",
-        "{name}의 Pod가 다시 모두 준비되지 않습니다({message}).",
-        name=it.name, message=it.message or localized("reason unknown", "원인을 알 수 없음"),
+        name=it.name, message=it.message or localized("reason unknown"),
     ), ""
 
 

@@ -22,11 +22,11 @@ def story_of(symptom: Symptom, outcome: FailureOutcome) -> tuple[TimedLine, ...]
     told = [*_pod_steps(steps, outcome.failure.targets if outcome.failure.kind in LOSSES else ())][:MOST_STEPS]
     if stretch is not None:
         told.append(TimedLine(stretch.from_ns, (
-            localized("{name} is down", "{name} 중단", name=service) if stretch.is_down
-            else localized("some requests to {name} fail", "{name}의 일부 요청 실패", name=service)
+            localized("{name} is down", name=service) if stretch.is_down
+            else localized("some requests to {name} fail", name=service)
         )))
         if stretch.until_ns is not None:
-            again = localized("{name} serves all requests again", "{name} 다시 정상 응답", name=service)
+            again = localized("{name} serves all requests again", name=service)
             told.append(TimedLine(max(stretch.until_ns, (stretch.from_ns // SECOND + 1) * SECOND), again))
     end = [TimedLine(None, _stuck_text(symptom.stuck, symptom.workload))] if symptom.stuck is not None else []
     return (TimedLine(0, failure_text(outcome.failure)), *sorted(told, key=lambda each: each.at_ns or 0), *end)
@@ -42,23 +42,17 @@ def _pod_steps(steps: Sequence[PodStep], lost: Sequence[str]) -> Iterator[TimedL
         else:
             group.append(step)
     for first, *others in groups:
-        pod = localized(
-            "{pod} and {more} more", "{pod} 외 {more}개", pod=first.pod, more=len(others)
-        ) if others else first.pod
+        pod = localized("{pod} and {more} more", pod=first.pod, more=len(others)) if others else first.pod
         yield TimedLine(first.at_ns, {
-            "placed": localized("new Pod on {node}: {pod}", "{node}에 새 Pod 배치: {pod}", pod=pod, node=first.node),
-            "ready": localized("ready: {pod}", "준비됨: {pod}", pod=pod),
+            "placed": localized("new Pod on {node}: {pod}", pod=pod, node=first.node),
+            "ready": localized("ready: {pod}", pod=pod),
             "unready": localized(
-                "{node} is marked NotReady, which makes {pod} unready",
-                "{node}(이/가) NotReady로 표시되어 {pod}의 준비 상태 해제", pod=pod, node=first.node,
-            ) if first.node in lost else localized("no longer ready: {pod}", "준비 상태 해제: {pod}", pod=pod),
-            "deleted": localized("told to stop: {pod}", "종료 요청: {pod}", pod=pod),
-            "evicted": localized("evicted from {node}: {pod}", "{node}에서 축출: {pod}", pod=pod, node=first.node),
-            "given-up": localized(
-                "the toleration for a dead node expires, and Kubernetes deletes {pod}",
-                "죽은 노드에 대한 톨러레이션이 끝나 {pod} 삭제", pod=pod,
-            ),
-            "preempted": localized("preempted on {node}: {pod}", "{node}에서 선점됨: {pod}", pod=pod, node=first.node),
+                "{node} is marked NotReady, which makes {pod} unready", pod=pod, node=first.node,
+            ) if first.node in lost else localized("no longer ready: {pod}", pod=pod),
+            "deleted": localized("told to stop: {pod}", pod=pod),
+            "evicted": localized("evicted from {node}: {pod}", pod=pod, node=first.node),
+            "given-up": localized("the toleration for a dead node expires, and Kubernetes deletes {pod}", pod=pod),
+            "preempted": localized("preempted on {node}: {pod}", pod=pod, node=first.node),
         }[first.kind])
 
 
@@ -68,29 +62,21 @@ def _stuck_text(stuck: StuckWorkload, workload: str) -> str:
     if stuck.obstacle == "not-replaced" and "/StatefulSet/" in workload:
         return localized(
             "{pod} is not replaced: a StatefulSet waits until the Node is deleted or gets the out-of-service taint",
-            "{pod}(은/는) 교체되지 않음: StatefulSet은 노드가 삭제되거나 out-of-service 테인트가 붙을 때까지 기다림",
             pod=stuck.pod,
         )
     if stuck.is_blocked_by("disk-attached"):
         return localized(
-            "{pod} waits on {node} for a disk that is still attached to another node",
-            "{pod}(이/가) {node}에서 다른 노드에 연결된 디스크를 기다림",
-            pod=stuck.pod, node=stuck.node,
+            "{pod} waits on {node} for a disk that is still attached to another node", pod=stuck.pod, node=stuck.node,
         )
     return {
-        "no-node": localized(
-            "{pod} cannot be scheduled: {message}", "{pod}에 맞는 노드 없음: {message}", pod=stuck.pod, message=message
-        ),
-        "not-created": localized(
-            "no new Pod can be created: {message}", "새 Pod를 만들 수 없음: {message}", message=message
-        ),
+        "no-node": localized("{pod} cannot be scheduled: {message}", pod=stuck.pod, message=message),
+        "not-created": localized("no new Pod can be created: {message}", message=message),
         "not-evicted": localized(
-            "{pod} stays on {node}: {message}", "{pod}(이/가) {node}에 남음: {message}", pod=stuck.pod, node=stuck.node,
-            message=message or localized("it does not terminate", "종료되지 않음"),
+            "{pod} stays on {node}: {message}", pod=stuck.pod, node=stuck.node,
+            message=message or localized("it does not terminate"),
         ),
-        "not-replaced": localized("{pod} is not replaced", "{pod}(은/는) 교체되지 않음", pod=stuck.pod),
+        "not-replaced": localized("{pod} is not replaced", pod=stuck.pod),
         "not-ready": localized(
-            "{pod} does not become ready: {message}", "{pod}(이/가) 준비되지 않음: {message}",
-            pod=stuck.pod or short_name(workload), message=message,
+            "{pod} does not become ready: {message}", pod=stuck.pod or short_name(workload), message=message,
         ),
     }[stuck.obstacle]

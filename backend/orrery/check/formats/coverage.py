@@ -10,10 +10,10 @@ from orrery.kernel import localized
 
 PARTLY_CHECKED = "partly-checked"
 _STATUS_PHRASES = {
-    "checked": localized("{count} checked", "{count}개 검사함", count=0),
-    PARTLY_CHECKED: localized("{count} partly checked", "{count}개 일부만 검사함", count=0),
-    "irrelevant": localized("{count} irrelevant", "{count}개 가용성과 무관", count=0),
-    "not-checked": localized("{count} not checked", "{count}개 검사하지 않음", count=0),
+    "checked": localized("{count} checked", count=0),
+    PARTLY_CHECKED: localized("{count} partly checked", count=0),
+    "irrelevant": localized("{count} irrelevant", count=0),
+    "not-checked": localized("{count} not checked", count=0),
 }
 _FAILURE_TITLES = {str(kind): title for kind, title in KIND_TITLES.items()}
 
@@ -42,9 +42,9 @@ def coverage_phrases(report: CheckReport) -> list[str]:
         for key in ("files", "objects")
     )
     if files:
-        phrases.append(localized("files: {counts}", "파일: {counts}", counts=files))
+        phrases.append(localized("files: {counts}", counts=files))
     if objects:
-        phrases.append(localized("objects: {counts}", "오브젝트: {counts}", counts=objects))
+        phrases.append(localized("objects: {counts}", counts=objects))
     counted = {each.subject for each in (*report.files, *report.objects) if each.status != "irrelevant"}
     others = [
         each for each in report.unchecked
@@ -52,7 +52,7 @@ def coverage_phrases(report: CheckReport) -> list[str]:
     ]
     if others:
         names = few([*dict.fromkeys(part_names(others).values())], 1)
-        phrases.append(localized("not checked: {names}", "검사하지 않음: {names}", names=names))
+        phrases.append(localized("not checked: {names}", names=names))
     return phrases
 
 
@@ -62,10 +62,10 @@ def irrelevant_phrases(report: CheckReport) -> list[str]:
     kinds = Counter(_split_key(each.subject)[1] for each in report.objects if each.status == "irrelevant")
     phrases: list[str] = []
     if files:
-        phrases.append(localized("Files: {names}", "파일: {names}", names=few(files, 3)))
+        phrases.append(localized("Files: {names}", names=few(files, 3)))
     if kinds:
         names = [f"{kind} ({count})" for kind, count in kinds.most_common()]
-        phrases.append(localized("Objects by kind: {names}", "종류별 오브젝트: {names}", names=few(names)))
+        phrases.append(localized("Objects by kind: {names}", names=few(names)))
     return phrases
 
 

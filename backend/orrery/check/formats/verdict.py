@@ -9,22 +9,22 @@ from orrery.check.report import EXIT_PASSED, CheckFinding, CheckReport
 from orrery.kernel import localized
 
 _SEVERITY_COUNTS = {
-    "error": (localized("1 error", "오류 1개"), localized("{count} errors", "오류 {count}개", count=0)),
-    "warning": (localized("1 warning", "경고 1개"), localized("{count} warnings", "경고 {count}개", count=0)),
-    "note": (localized("1 note", "참고 1개"), localized("{count} notes", "참고 {count}개", count=0)),
+    "error": (localized("1 error"), localized("{count} errors", count=0)),
+    "warning": (localized("1 warning"), localized("{count} warnings", count=0)),
+    "note": (localized("1 note"), localized("{count} notes", count=0)),
 }
 _COUNTS = _SEVERITY_COUNTS | {
     "input": (
-        localized("1 unread input", "읽지 못한 입력 1개"),
-        localized("{count} unread inputs", "읽지 못한 입력 {count}개", count=0),
+        localized("1 unread input"),
+        localized("{count} unread inputs", count=0),
     ),
     "field": (
-        localized("1 field to review", "검토할 필드 1개"),
-        localized("{count} fields to review", "검토할 필드 {count}개", count=0),
+        localized("1 field to review"),
+        localized("{count} fields to review", count=0),
     ),
     "failure": (
-        localized("1 untested failure", "시험하지 못한 장애 1개"),
-        localized("{count} untested failures", "시험하지 못한 장애 {count}개", count=0),
+        localized("1 untested failure"),
+        localized("{count} untested failures", count=0),
     ),
 }
 _ALWAYS_COUNTED = ("error", "input", "field")
@@ -45,14 +45,14 @@ def _failing(report: CheckReport, fail_on: Collection[str]) -> dict[str, list[Ch
 def verdict(report: CheckReport, fail_on: Collection[str]) -> str:
     """Returns a sentence that says whether the check has passed, and counts what fails it."""
     if report.exit_code(fail_on) == EXIT_PASSED:
-        return localized("The check passed.", "검사를 통과했습니다.")
+        return localized("The check passed.")
     if not report.fails(fail_on):
-        return localized("The check failed: no workload could be checked.", "검사 실패: 검사한 워크로드가 없습니다.")
+        return localized("The check failed: no workload could be checked.")
     counts = [
         _COUNTS[name][0] if len(group) == 1 else _COUNTS[name][1].filled({"count": len(group)})
         for name, group in _failing(report, fail_on).items() if group or name in _ALWAYS_COUNTED
     ]
-    return localized("The check failed: {counts}.", "검사 실패: {counts}.", counts=counts)
+    return localized("The check failed: {counts}.", counts=counts)
 
 
 def last_line(report: CheckReport, fail_on: Collection[str], saving: str) -> str:

@@ -31,7 +31,6 @@ def _check_nodes(count: int) -> None:
     if count > MAX_WORKERS:
         raise UnusableInput(localized(
             "the input needs {count} nodes, but the limit is {most}; check one node pool at a time",
-            "입력에 노드 {count}개가 필요하지만 한도는 {most}개입니다. 노드 풀을 하나씩 검사하세요",
             count=count, most=MAX_WORKERS,
         ))
 
@@ -41,7 +40,6 @@ def _check_pods(count: int) -> None:
     if count > MOST_PODS:
         raise UnusableInput(localized(
             "the input has {count} Pods, but the limit is {most}; check a few namespaces at a time",
-            "입력의 Pod가 {count}개이지만 한도는 {most}개입니다. 네임스페이스를 나누어 검사하세요",
             count=count, most=MOST_PODS,
         ))
 

@@ -148,19 +148,12 @@ def busy_percent(workers: Sequence[WorkerConfig], placement: int) -> list[int]:
 def placement_text(placement: int) -> str:
     """Describes how busy the nodes are in a placement."""
     if placement == 1:
-        return localized("all nodes are empty", "모든 노드가 비어 있음")
+        return localized("all nodes are empty")
     if placement == 2:
-        return localized(
-            "other applications use {share} % of the capacity in two zones",
-            "다른 애플리케이션이 두 존의 {share}%를 사용", share=BUSY_ZONES,
-        )
+        return localized("other applications use {share} % of the capacity in two zones", share=BUSY_ZONES)
     if placement == 3:
-        return localized(
-            "other applications use {share} % of the capacity on all but one node",
-            "다른 애플리케이션이 한 노드를 뺀 모든 노드의 {share}%를 사용",
-            share=BUSY_NODES,
-        )
-    return localized("other applications use the nodes unevenly", "다른 애플리케이션이 노드를 고르지 않게 사용")
+        return localized("other applications use {share} % of the capacity on all but one node", share=BUSY_NODES)
+    return localized("other applications use the nodes unevenly")
 
 
 def with_others(workers: Sequence[WorkerConfig], placement: int) -> tuple[tuple[WorkerConfig, ...], list[Document]]:

@@ -18,7 +18,6 @@ __all__ = ["GivenObject", "ObjectOrigin", "ObjectsRead", "SourceText", "Unusable
 MOST_OBJECTS = 100_000
 _TEMPLATE_LINES = localized(
     "Helm's output does not say which line of a template an object came from, so results point at line 1.",
-    "Helm의 출력으로는 오브젝트가 템플릿의 몇 행에서 나왔는지 알 수 없어 결과는 1행을 가리킵니다.",
 )
 
 
@@ -52,9 +51,7 @@ def read_texts(texts: Iterable[SourceText]) -> ObjectsRead:
             )
         if len(reading.objects) > MOST_OBJECTS:
             raise UnusableInput(localized(
-                "the input has more than {most} objects; leave out Events or some namespaces",
-                "입력의 오브젝트가 {most}개를 넘습니다. 이벤트나 일부 네임스페이스를 빼세요",
-                most=MOST_OBJECTS,
+                "the input has more than {most} objects; leave out Events or some namespaces", most=MOST_OBJECTS,
             ))
     return reading
 
@@ -93,6 +90,6 @@ def _manifest_contents(source: SourceText, kustomized: KustomizedFiles) -> FileC
         return FileContents(verdict)
     if folder_of(source.name) in kustomized.folders and not all(is_for_orrery(obj) for obj, _ in contents.objects):
         return FileContents(FileVerdict("not-checked", localized(
-            "the kustomization in its folder does not list it", "같은 디렉터리의 kustomization에 나열되지 않았습니다",
+            "the kustomization in its folder does not list it",
         ), source.name, f"orrery check {shell_path(source.name)}"))
     return contents

@@ -36,7 +36,7 @@ def with_objects(application: OwnApplication, found: Sequence[GivenObject], reda
         return decoded
     return _decoded(replace(application, usual_namespace=namespace), redacted).assuming(localized(
         "Objects without a namespace were placed in {namespace}, because the rest of the input points there.",
-        "네임스페이스가 없는 오브젝트는 나머지 입력이 가리키는 {namespace}에 두었습니다.", namespace=namespace,
+        namespace=namespace,
     ))
 
 
@@ -83,11 +83,10 @@ def _superseded(key: str, earlier: GivenObject, last: GivenObject) -> CoverageEn
     """Accounts for a definition that a later one with the same name replaces."""
     place = earlier.origin.place_of()
     if _compared(earlier.document) == _compared(last.document):
-        reason = localized("it repeats another definition", "다른 정의와 내용이 같습니다")
+        reason = localized("it repeats another definition")
         return CoverageEntry(key, "irrelevant", reason, place)
     return CoverageEntry(key, "not-checked", localized(
         "it is defined more than once, and the definition at {place} was used; check each environment separately",
-        "여러 번 정의되어 있어 {place}의 정의를 사용했습니다. 환경마다 따로 검사하세요",
         place=str(last.origin.place_of()),
     ), place)
 

@@ -10,22 +10,16 @@ from orrery.scheduler.causes.similar import meant
 
 HELM_HOOK = "helm.sh/hook"
 RBAC = ("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding")
-MADE_BY_CLUSTER = Treatment("irrelevant", localized("the cluster creates it", "클러스터가 만드는 오브젝트입니다"))
-PERMISSIONS = Treatment("irrelevant", localized("it only grants permissions", "권한만 부여합니다"))
-RUNS_ONCE = Treatment("irrelevant", localized("it is a hook that runs once", "한 번만 실행되는 훅입니다"))
-_DESCRIBES = Treatment("irrelevant", localized(
-    "it only defines a type or sets up monitoring", "타입을 정의하거나 모니터링을 설정할 뿐입니다"
-))
-_NOT_SIMULATED = Treatment("not-checked", localized(
-    "the check does not simulate this kind of object", "검사에서 시뮬레이션하지 않는 종류입니다"
-))
+MADE_BY_CLUSTER = Treatment("irrelevant", localized("the cluster creates it"))
+PERMISSIONS = Treatment("irrelevant", localized("it only grants permissions"))
+RUNS_ONCE = Treatment("irrelevant", localized("it is a hook that runs once"))
+_DESCRIBES = Treatment("irrelevant", localized("it only defines a type or sets up monitoring"))
+_NOT_SIMULATED = Treatment("not-checked", localized("the check does not simulate this kind of object"))
 _DEPLOYS_OTHERS = Treatment("not-checked", localized(
     "it deploys other manifests; render them with helm template or kubectl kustomize and pipe them into orrery check -",
-    "다른 매니페스트를 배포합니다. helm template이나 kubectl kustomize로 렌더링해 orrery check - 에 전달하세요",
 ))
 _NEEDS_CONTROLLER = Treatment("not-checked", localized(
     "its controller does not run here, so its effects were not checked",
-    "컨트롤러가 여기에서는 실행되지 않으므로, 그 영향은 검사하지 않았습니다",
 ))
 
 _STATE = (
@@ -88,7 +82,4 @@ def misspelling_in(obj: Object) -> str:
     if resource is None or (resource.kind == kind and "." in group and re.search(r"\d(alpha|beta)\d", version)):
         return ""
     right = resource.kind if by_kind(version, resource.kind) else f"{resource.api_version} {resource.kind}"
-    return localized(
-        "{version} has no kind {kind}; did you mean {right}?",
-        "{version}에는 {kind} 종류가 없습니다. {right}(을/를) 뜻했나요?", version=version, kind=kind, right=right,
-    )
+    return localized("{version} has no kind {kind}; did you mean {right}?", version=version, kind=kind, right=right)

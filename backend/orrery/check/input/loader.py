@@ -86,7 +86,6 @@ def prepare(
         application = application.assuming(localized(
             "The patches in {files} were applied for this check. The patches will not reach your cluster until you "
             "add them to your manifests.",
-            "{files}의 패치를 적용해 검사했습니다. 실제 클러스터에 반영하려면 매니페스트에 옮겨야 합니다.",
             files=few([each.name for each in saved]),
         ))
     return with_patched_dump(with_defined_images(application, images), applied)
@@ -115,7 +114,7 @@ def _without_workloads(application: OwnApplication) -> OwnApplication:
     if not application.given and not application.unchecked_paths:
         raise UnusableInput(localized(
             "{name} has no Deployment, StatefulSet, DaemonSet or Pod, so there is nothing to check",
-            "{name}에 Deployment, StatefulSet, DaemonSet, Pod가 없어서 검사할 것이 없습니다", name=application.name,
+            name=application.name,
         ))
     return replace(application, has_workloads=False, settings=CheckSettings(severities=application.settings.severities))
 
@@ -164,6 +163,5 @@ def _placeholder_notes(added: Sequence[Object]) -> Iterator[str]:
         yield localized(
             "The input lacks {names}. The check uses placeholders instead, so it misses any references to Services in "
             "the real objects.",
-            "입력에 없는 {names}에는 임시 값을 썼습니다. 이들에만 적힌 Service는 의존 대상으로 알 수 없습니다.",
             names=few(names),
         )

@@ -37,15 +37,11 @@ _EXTRAS = ("CronJob", "HorizontalPodAutoscaler", "CustomResourceDefinition")
 _SOON_S = 900  # a Job that is deleted within this time is gone before any failure is tried
 _MINIMUMS = {"HorizontalPodAutoscaler": "minReplicas", "ScaledObject": "minReplicaCount"}
 _OF_EVERY_CLUSTER = ("/Service/kubernetes", "/ConfigMap/kube-root-ca.crt")
-_OVER = Treatment("irrelevant", localized("it has finished or is being deleted", "이미 끝났거나 삭제되는 중입니다"))
-_NODE_DOWN = Treatment("not-checked", localized(
-    "the node is not Ready, or is missing from the dump", "노드가 Ready가 아니거나 덤프에 없습니다"
-))
+_OVER = Treatment("irrelevant", localized("it has finished or is being deleted"))
+_NODE_DOWN = Treatment("not-checked", localized("the node is not Ready, or is missing from the dump"))
 _OPERATORS_BUDGET = Treatment("not-checked", localized(
     "this budget was skipped because its Pods are not recreated in the simulation; in your cluster it may block drains "
     "and upgrades",
-    "대상 Pod가 여기에서는 다시 만들어지지 않아 제외했습니다. 실제 클러스터에서는 드레인과 업그레이드를 막을 수 "
-    "있습니다",
 ))
 
 
@@ -97,13 +93,11 @@ def _export_notes(exported: Sequence[Object], has_webhooks: bool) -> Iterator[st
     """Says which namespaces an export covers, and whether it lacks webhooks."""
     yield localized(
         "The export contains workloads from these namespaces: {names}. If any are missing, export it again with -A.",
-        "내보낸 파일에는 다음 네임스페이스의 워크로드가 있습니다: {names}. 빠진 것이 있으면 -A로 다시 내보내세요.",
         names=few(sorted({namespace_of(obj) for obj in exported if template_of(obj)}), 30),
     )
     if not has_webhooks:
         yield localized(
             "The input was exported without webhooks, so the check cannot tell whether a webhook would block recovery.",
-            "입력을 내보낼 때 웹훅이 빠졌으므로, 여기에서는 웹훅이 복구를 막지 않습니다.",
         )
 
 
@@ -238,17 +232,14 @@ def _lacking(
             key = f"{namespace_of(obj)}/{owner['kind']}/{owner['name']}" if uid_of(obj) else key
             yield key, _why_ownerless(owner)
         elif claim := next((name for name in storage.claims_named_by(obj) if (namespace_of(obj), name) in unbound), ""):
-            yield key, localized(
-                "the claim {claim} or its volume is missing from the input",
-                "입력에 {claim} 클레임이나 그 볼륨이 없습니다", claim=claim,
-            )
+            yield key, localized("the claim {claim} or its volume is missing from the input", claim=claim)
 
 
 def _why_ownerless(owner: Object) -> str:
     """Explains why a Pod's owner does not run in the simulation."""
     if by_kind(owner.get("apiVersion", ""), owner["kind"]) is None:
-        return localized("its operator does not run here", "오퍼레이터가 여기에서는 실행되지 않습니다")
-    return localized("the input lacks its {kind}", "입력에 해당 {kind}(이/가) 없습니다", kind=owner["kind"])
+        return localized("its operator does not run here")
+    return localized("the input lacks its {kind}", kind=owner["kind"])
 
 
 def _operators_budgets(objects: Sequence[Object]) -> list[str]:

@@ -51,13 +51,12 @@ def with_stores(application: OwnApplication, objects: Sequence[Document]) -> tup
     if added:
         application = replace(application, added_services=(*added,)).assuming(localized(
             "These Services are not in the input, but stand for all members of a StatefulSet together: {names}.",
-            "다음 Service는 입력에 없으며, StatefulSet의 멤버 전체를 나타냅니다: {names}", names=few(added),
+            names=few(added),
         ))
     if majorities:
         application = application.assuming(localized(
             "These Services belong to quorum stores, so they need a majority of their Pods (see the leastReady "
             "setting): {names}.",
-            "다음 Service는 쿼럼 저장소의 것이므로 Pod의 과반이 필요합니다(leastReady): {names}",
             names=few([name_of(services[key]) for key in majorities]),
         ))
     changed = [services[key_of(obj)] if obj["kind"] == "Service" else obj for obj in objects]

@@ -76,7 +76,7 @@ class CloudNodeController(CloudController):
     Kubernetes compares the addresses of all Nodes every five minutes; this controller only those that have changed."""
 
     name = "cloud-node"
-    compares = localized("each new Node vs. its machine in the cloud", "새 노드와 클라우드에 있는 그 머신")
+    compares = localized("each new Node vs. its machine in the cloud")
 
     def start(self) -> None:
         super().start()
@@ -117,9 +117,9 @@ class CloudNodeController(CloudController):
         machine = await self.call("DescribeInstance", **_machine_of(node))
         self.acted(
             name_of(node),
-            observed=localized("a new Node", "새 노드"),
-            difference=localized("the Node's zone and addresses are missing", "존과 주소가 없음"),
-            actions=[localized("set zone {zone}", "존 {zone} 설정", zone=machine["zone"])],
+            observed=localized("a new Node"),
+            difference=localized("the Node's zone and addresses are missing"),
+            actions=[localized("set zone {zone}", zone=machine["zone"])],
         )
         node = await self._set_addresses(node, machine)
         labels = {label: machine[field] for field, both in _LABELS.items() for label in both}
@@ -141,9 +141,7 @@ class CloudNodeLifecycleController(CloudController):
 
     name = "cloud-node-lifecycle"
     backoff_ns = (MONITOR_NS, MONITOR_NS)
-    compares = localized(
-        "unready Nodes vs. the state of their machines", "준비되지 않은 노드와 그 머신의 상태"
-    )
+    compares = localized("unready Nodes vs. the state of their machines")
 
     def start(self) -> None:
         super().start()
@@ -174,9 +172,9 @@ class CloudNodeLifecycleController(CloudController):
             await set_taints(self.api, node, [*taints, SHUTDOWN])
             self.acted(
                 key,
-                observed=localized("the cloud reports that the machine is stopped", "클라우드에서 머신이 중지됨"),
-                difference=localized("the Node lacks the matching taint", "노드에 해당 테인트가 없음"),
-                actions=[localized("added the taint {taint}", "{taint} 테인트 추가", taint=SHUTDOWN["key"])],
+                observed=localized("the cloud reports that the machine is stopped"),
+                difference=localized("the Node lacks the matching taint"),
+                actions=[localized("added the taint {taint}", taint=SHUTDOWN["key"])],
             )
         self.queue.add_after(key, MONITOR_NS)
 
@@ -184,9 +182,9 @@ class CloudNodeLifecycleController(CloudController):
         name = name_of(node)
         self.acted(
             name,
-            observed=localized("the machine does not exist", "머신이 없음"),
-            difference=localized("a Node cannot exist without a machine", "노드에는 머신이 필요함"),
-            actions=[localized("deleted the Node", "노드 삭제")],
+            observed=localized("the machine does not exist"),
+            difference=localized("a Node cannot exist without a machine"),
+            actions=[localized("deleted the Node")],
         )
         message = f"Deleting node {name} because it does not exist in the cloud provider"
         self.node_event(node, "Normal", "DeletingNode", message)

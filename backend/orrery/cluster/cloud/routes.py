@@ -25,7 +25,7 @@ class RouteController(CloudController):
     """Keys are Nodes."""
 
     name = "route"
-    compares = localized("each Node's Pod network vs. the cloud's routes", "노드의 Pod 네트워크와 클라우드의 라우트")
+    compares = localized("each Node's Pod network vs. the cloud's routes")
     component = "route_controller"
     workers = WORKERS
     backoff_ns = (PERIOD_NS, PERIOD_NS)
@@ -65,9 +65,9 @@ class RouteController(CloudController):
         await self.call("DeleteRoute", node=name, cidr=cidr)
         self.acted(
             name,
-            observed=localized("the Node is gone", "노드가 없어짐"),
-            difference=localized("its Pods no longer need a route", "그 Pod로 가는 경로가 더는 필요 없음"),
-            actions=[localized("deleted the route", "경로 삭제")],
+            observed=localized("the Node is gone"),
+            difference=localized("its Pods no longer need a route"),
+            actions=[localized("deleted the route")],
         )
 
     async def _create(self, node: Document, cidr: str) -> None:
@@ -82,9 +82,9 @@ class RouteController(CloudController):
             raise
         self.acted(
             name,
-            observed=localized("there is no route to the node's Pods", "Pod로 가는 경로가 없음"),
-            difference=localized("packets sent to those Pods are lost", "Pod로 가는 패킷이 유실됨"),
-            actions=[localized("created a route to {cidr}", "{cidr} 경로 생성", cidr=cidr)],
+            observed=localized("there is no route to the node's Pods"),
+            difference=localized("packets sent to those Pods are lost"),
+            actions=[localized("created a route to {cidr}", cidr=cidr)],
         )
 
     async def _report(self, node: Document, state: dict[str, str]) -> None:

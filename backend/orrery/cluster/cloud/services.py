@@ -58,10 +58,7 @@ class ServiceController(CloudController):
     """Keys are Services."""
 
     name = "service"
-    compares = localized(
-        "Services of type LoadBalancer vs. the cloud's load balancers",
-        "LoadBalancer 타입 Service와 클라우드의 로드 밸런서",
-    )
+    compares = localized("Services of type LoadBalancer vs. the cloud's load balancers")
     backoff_ns = (5 * SECOND, 300 * SECOND)
 
     def start(self) -> None:
@@ -138,9 +135,9 @@ class ServiceController(CloudController):
         if before is None:
             self.acted(
                 key,
-                observed=localized("no load balancer", "로드 밸런서가 없음"),
-                difference=localized("the type is LoadBalancer", "유형이 LoadBalancer임"),
-                actions=[localized("created a load balancer at {ip}", "{ip}에 생성", ip=", ".join(answer["ips"]))],
+                observed=localized("no load balancer"),
+                difference=localized("the type is LoadBalancer"),
+                actions=[localized("created a load balancer at {ip}", ip=", ".join(answer["ips"]))],
             )
         else:
             self._report_update(key, before, wanted)
@@ -174,12 +171,12 @@ class ServiceController(CloudController):
             key,
             observed=localized(
                 "the current load balancer (nodes: {nodes}, ports: {ports})",
-                "로드 밸런서의 노드 {nodes}개, 포트 {ports}개", nodes=len(before["nodes"]), ports=len(before["ports"]),
+                nodes=len(before["nodes"]), ports=len(before["ports"]),
             ),
-            difference=localized("the Service or the nodes have changed", "Service나 노드가 바뀜"),
+            difference=localized("the Service or the nodes have changed"),
             actions=[localized(
                 "updated the load balancer (nodes: {nodes}, ports: {ports})",
-                "노드 {nodes}개, 포트 {ports}개로 갱신", nodes=len(wanted["nodes"]), ports=len(wanted["ports"]),
+                nodes=len(wanted["nodes"]), ports=len(wanted["ports"]),
             )],
         )
 
@@ -220,9 +217,9 @@ class ServiceController(CloudController):
         await self.call("DeleteLoadBalancer", name=_balancer_name(service))
         self.acted(
             key,
-            observed=localized("the Service was deleted or changed type", "Service가 삭제되거나 유형이 바뀜"),
-            difference=localized("it no longer needs a load balancer", "로드 밸런서가 더는 필요 없음"),
-            actions=[localized("deleted the load balancer", "로드 밸런서 삭제")],
+            observed=localized("the Service was deleted or changed type"),
+            difference=localized("it no longer needs a load balancer"),
+            actions=[localized("deleted the load balancer")],
         )
 
     async def _set_status(self, service: Document, ingress: list[Document] | None) -> None:

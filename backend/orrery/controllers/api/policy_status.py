@@ -17,9 +17,7 @@ class PolicyStatusController(Controller):
     """Keys are policies."""
 
     name = "validatingadmissionpolicy-status"
-    compares = localized(
-        "a policy's expressions vs. the schemas of the matching resources", "정책의 표현식과 대상 리소스의 스키마",
-    )
+    compares = localized("a policy's expressions vs. the schemas of the matching resources")
 
     def start(self) -> None:
         self._policies = self.informers.of(VALIDATINGADMISSIONPOLICIES)
@@ -35,9 +33,9 @@ class PolicyStatusController(Controller):
         await self.api.update(VALIDATINGADMISSIONPOLICIES, {**policy, "status": status}, "status")
         self.acted(
             key,
-            observed=localized("a new version of the policy", "정책의 새 버전"),
-            difference=localized("its expressions have not been checked", "표현식이 검사되지 않음"),
-            actions=[localized("recorded the result (warnings: {count})", "경고 {count}개 기록", count=len(found))],
+            observed=localized("a new version of the policy"),
+            difference=localized("its expressions have not been checked"),
+            actions=[localized("recorded the result (warnings: {count})", count=len(found))],
         )
 
     async def _warnings(self, policy: Document) -> list[Document]:

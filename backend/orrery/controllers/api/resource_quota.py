@@ -33,9 +33,7 @@ class ResourceQuotaController(Controller):
     """Keys are ResourceQuotas."""
 
     name = "resourcequota"
-    compares = localized(
-        "actual resource usage vs. the usage recorded in ResourceQuotas", "네임스페이스의 사용량과 ResourceQuota의 상태"
-    )
+    compares = localized("actual resource usage vs. the usage recorded in ResourceQuotas")
 
     def start(self) -> None:
         self._quotas = self.informers.of(RESOURCEQUOTAS)
@@ -88,7 +86,7 @@ class ResourceQuotaController(Controller):
             return
         self.acted(
             key,
-            observed=localized("objects counted: {count}", "오브젝트 {count}개 집계", count=len(objects)),
+            observed=localized("objects counted: {count}", count=len(objects)),
             difference=reports.STATUS_IS_OLD,
             actions=[reports.WROTE_STATUS],
         )

@@ -34,7 +34,7 @@ class StorageMigrationController(Controller):
     """Keys are kinds: ``deployments.apps``."""
 
     name = "storage-version-migrator"
-    compares = localized("requested migrations vs. completed migrations", "요청된 마이그레이션과 끝난 마이그레이션")
+    compares = localized("requested migrations vs. completed migrations")
     workers = 1
 
     def start(self) -> None:
@@ -71,11 +71,9 @@ class StorageMigrationController(Controller):
             await self._finish(definition, succeeded=not problem)
         await self._write(migration, ended)
         self.acted(
-            key, observed=localized("a migration was requested", "마이그레이션이 요청됨"),
-            difference=localized("objects may be stored in an old format", "예전 형식의 오브젝트가 있을 수 있음"),
-            actions=[localized(
-                "rewrote the objects ({count} in total)", "오브젝트 {count}개 다시 기록", count=len(objects),
-            )],
+            key, observed=localized("a migration was requested"),
+            difference=localized("objects may be stored in an old format"),
+            actions=[localized("rewrote the objects ({count} in total)", count=len(objects))],
         )
 
     async def _rewrite(self, kind: Resource, objects: list[Document]) -> str:

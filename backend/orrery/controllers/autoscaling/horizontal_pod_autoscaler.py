@@ -52,7 +52,7 @@ class HorizontalPodAutoscalerController(Controller):
 
     name = "horizontal-pod-autoscaler"
     resource = HORIZONTALPODAUTOSCALERS
-    compares = localized("a workload's metrics vs. their targets", "워크로드의 메트릭과 그 목표값")
+    compares = localized("a workload's metrics vs. their targets")
     component = "horizontal-pod-autoscaler"
     account = "horizontal-pod-autoscaler"
 
@@ -143,7 +143,7 @@ class _Review:
         self._controller.acted(
             self._key,
             observed=measured(self._status.get("currentReplicas", 0), self._spec["metrics"], statuses),
-            difference=localized("{why}", "{why}", why=parts),
+            difference=localized("{why}", why=parts),
             actions=[action],
             reason=self._reason,
         )
@@ -260,7 +260,7 @@ class _Review:
     async def _rescale(self, path: str, scale: Document, current: int, wanted: int, why: str) -> None:
         controller = self._controller
         limit = (obstacle(self._status) or {}).get("message", "") if wanted != self._asked_for else ""
-        action = localized("scale to {count}", "{count}개로 조정", count=wanted)
+        action = localized("scale to {count}", count=wanted)
         self._report(why if self._asked_for is None else limit, action)
         try:
             await self._put(path, scale, wanted)

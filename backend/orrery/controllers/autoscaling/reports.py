@@ -14,8 +14,8 @@ def measured(replicas: int, metrics: list[Document], statuses: list[Document]) -
     """The number of replicas, and the value and target of each metric that has a value."""
     readings = [_reading(metric, status) for metric, status in zip(metrics, statuses, strict=False) if status["type"]]
     if not readings:
-        return localized("replicas: {count}", "레플리카 {count}개", count=replicas)
-    return localized("replicas: {count}, {values}", "레플리카 {count}개, {values}", count=replicas, values=readings)
+        return localized("replicas: {count}", count=replicas)
+    return localized("replicas: {count}, {values}", count=replicas, values=readings)
 
 
 def reading_of(metric: Document, status: Document, count: ReplicaProposal) -> MetricReading:
@@ -38,16 +38,11 @@ def _values(metric: Document, status: Document) -> tuple[str, str, str, bool]:
 def _reading(metric: Document, status: Document) -> LocalizedText:
     name, value, target, is_percent = _values(metric, status)
     unit = "%" if is_percent else ""
-    return localized(
-        "{name} {value} (target {target})", "{name} {value}(목표 {target})",
-        name=name, value=f"{value}{unit}", target=f"{target}{unit}",
-    )
+    return localized("{name} {value} (target {target})", name=name, value=f"{value}{unit}", target=f"{target}{unit}")
 
 
 def asked_for(replicas: int) -> LocalizedText:
-    return localized(
-        "the metrics call for a replica count of {count}", "메트릭에 따르면 {count}개가 필요함", count=replicas,
-    )
+    return localized("the metrics call for a replica count of {count}", count=replicas)
 
 
 def obstacle(status: Document) -> Document | None:

@@ -58,17 +58,17 @@ def release(obj: Document, owner: Document) -> Document:
 def report_adoption(controller: Controller, owner: Document, obj: Document) -> None:
     controller.acted(
         key_of(owner),
-        observed=localized("{name} has no owner", "소유자 없는 {name}", name=name_of(obj)),
-        difference=localized("the selector matches it", "셀렉터에 해당함"),
-        actions=[localized("adopted it", "소유자로 등록")],
+        observed=localized("{name} has no owner", name=name_of(obj)),
+        difference=localized("the selector matches it"),
+        actions=[localized("adopted it")],
     )
 
 
 def report_release(controller: Controller, owner: Document, obj: Document) -> None:
     controller.acted(
         key_of(owner),
-        observed=localized("{name} has different labels", "{name}의 레이블이 바뀜", name=name_of(obj)),
-        difference=localized("the selector no longer matches it", "더는 셀렉터에 해당하지 않음"),
+        observed=localized("{name} has different labels", name=name_of(obj)),
+        difference=localized("the selector no longer matches it"),
         actions=[RELEASED_IT],
     )
 

@@ -43,9 +43,7 @@ class GarbageCollector(Controller):
     """Keys are "plural.group:namespace/name"."""
 
     name = "garbage-collector"
-    compares = localized(
-        "objects' owner references vs. the owners that still exist", "오브젝트에 적힌 소유자와 실제로 있는 소유자"
-    )
+    compares = localized("objects' owner references vs. the owners that still exist")
     workers = 20
     account = "generic-garbage-collector"
 
@@ -163,19 +161,19 @@ class GarbageCollector(Controller):
         if len(lost) < len(owners):
             self.acted(
                 key_of(obj),
-                observed=localized("owned by {owners}, among others", "여러 소유자 중 {owners}", owners=names),
-                difference=localized("these owners are gone or being deleted", "소유자가 삭제됐거나 삭제 중"),
-                actions=[localized("removed {owners} from its owners", "소유자에서 {owners} 제거", owners=names)],
+                observed=localized("owned by {owners}, among others", owners=names),
+                difference=localized("these owners are gone or being deleted"),
+                actions=[localized("removed {owners} from its owners", owners=names)],
             )
             await self._disown(resource, obj, lost)
             return
         waiting = "waiting" in states
         self.acted(
             key_of(obj),
-            observed=localized("owned by {owners}", "소유자: {owners}", owners=names),
-            difference=localized("the owner is waiting for this object to be deleted", "소유자가 이것의 삭제를 기다림")
+            observed=localized("owned by {owners}", owners=names),
+            difference=localized("the owner is waiting for this object to be deleted")
             if waiting
-            else localized("the owner is gone", "소유자가 삭제됨"),
+            else localized("the owner is gone"),
             actions=[reports.deleted(f"{resource.singular} {name_of(obj)}")],
             reason=reasons.OwnerGone(names),
         )
@@ -281,12 +279,8 @@ class GarbageCollector(Controller):
         patch = {"metadata": {"resourceVersion": meta(obj)["resourceVersion"], "finalizers": kept or None}}
         self.acted(
             key_of(obj),
-            observed=localized("no dependents are left to wait for", "딸린 오브젝트를 모두 처리함"),
-            difference=localized(
-                "the finalizer {finalizer} still blocks deletion",
-                "{finalizer} 파이널라이저가 삭제를 막음",
-                finalizer=finalizer,
-            ),
+            observed=localized("no dependents are left to wait for"),
+            difference=localized("the finalizer {finalizer} still blocks deletion", finalizer=finalizer),
             actions=[reports.REMOVED_FINALIZER],
         )
         await self.api.patch(resource, name_of(obj), patch, namespace_of(obj), type="merge")

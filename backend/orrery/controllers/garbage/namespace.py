@@ -31,9 +31,7 @@ class NamespaceController(Controller):
 
     name = "namespace"
     resource = NAMESPACES
-    compares = localized(
-        "terminating namespaces vs. the objects left in them", "삭제 중인 네임스페이스와 그 안에 남은 오브젝트"
-    )
+    compares = localized("terminating namespaces vs. the objects left in them")
     workers = 10
     backoff_ns = (5 * MILLISECOND, MINUTE)
 
@@ -75,8 +73,8 @@ class NamespaceController(Controller):
             listed = ", ".join([*(f"{len(items)} {resource.plural}" for resource, items in left.items()), *silent])
             self.acted(
                 key,
-                observed=localized("terminating, with {objects} left", "종료 중, 남은 것: {objects}", objects=listed),
-                difference=localized("it is not empty", "아직 비지 않음"),
+                observed=localized("terminating, with {objects} left", objects=listed),
+                difference=localized("it is not empty"),
                 actions=actions,
             )
             self.waits(key, ObjectRef.of(NAMESPACES, namespace), _holdup(left, [*silent, *errors]))
@@ -86,9 +84,9 @@ class NamespaceController(Controller):
         others = [f for f in dig(namespace, "spec", "finalizers", default=[]) if f != FINALIZER]
         self.acted(
             key,
-            observed=localized("terminating and empty", "종료 중, 모두 비워짐"),
-            difference=localized("it can be deleted", "삭제해도 됨"),
-            actions=[*actions, localized("finalized it", "파이널라이저 제거")],
+            observed=localized("terminating and empty"),
+            difference=localized("it can be deleted"),
+            actions=[*actions, localized("finalized it")],
         )
         namespace = await self._update_conditions(namespace, {}, [], [])  # other finalizers may keep it
         await self.api.update(NAMESPACES, {**namespace, "spec": {"finalizers": others}}, "finalize")

@@ -33,9 +33,9 @@ from orrery.machinery.wire import StatusError
 PERIOD_NS = 20 * SECOND
 QUARANTINE_NS = 40 * SECOND  # minimum time that a Node must be missing
 
-ENDED = localized("too many Pods have terminated", "끝난 Pod가 너무 많이 쌓임")
-STRANDED = localized("its node is out of service", "노드가 out-of-service 상태임")
-UNSCHEDULED = localized("it was deleted before it was scheduled", "노드에 배정되기 전에 삭제됨")
+ENDED = localized("too many Pods have terminated")
+STRANDED = localized("its node is out of service")
+UNSCHEDULED = localized("it was deleted before it was scheduled")
 
 
 class PodGarbageCollector(Controller):
@@ -43,10 +43,7 @@ class PodGarbageCollector(Controller):
 
     name = "pod-garbage-collector"
     resource = PODS
-    compares = localized(
-        "Pods' assigned nodes vs. existing Nodes, and the number of terminated Pods vs. the limit",
-        "Pod와 그 노드, 끝난 Pod 수와 그 한도"
-    )
+    compares = localized("Pods' assigned nodes vs. existing Nodes, and the number of terminated Pods vs. the limit")
     account = "pod-garbage-collector"
     workers = 1
 
@@ -113,7 +110,7 @@ class PodGarbageCollector(Controller):
         node = node_name_of(pod)
         since_ns = self._missing_since_ns.get(node)
         if since_ns is not None and self.process.now_ns - since_ns >= QUARANTINE_NS:
-            return localized("its node, {node}, is gone", "{node} 노드가 없어짐", node=node)
+            return localized("its node, {node}, is gone", node=node)
         if is_deleting(pod) and not node:
             return UNSCHEDULED
         if is_deleting(pod) and self._is_stranded(node):

@@ -19,7 +19,7 @@ class AccountSecrets(Controller):
     """Keys are Secrets."""
 
     name = "serviceaccount-token"
-    compares = localized("token Secrets vs. their ServiceAccounts", "토큰 Secret과 그 ServiceAccount")
+    compares = localized("token Secrets vs. their ServiceAccounts")
     account = None  # the others' identities depend on it
 
     def start(self) -> None:
@@ -46,18 +46,18 @@ class AccountSecrets(Controller):
         if account is None or annotations.get(ACCOUNT_UID, uid_of(account)) != uid_of(account):
             await self.api.delete(SECRETS, name_of(secret), namespace_of(secret), uid=uid_of(secret))
             actions: list[str] = [reports.DELETED_IT]
-            difference = localized("its ServiceAccount is gone", "ServiceAccount가 없음")
+            difference = localized("its ServiceAccount is gone")
         elif "token" not in (secret.get("data") or {}):
             kernel = self.process.kernel
             authority = cluster_authority(kernel.seed, kernel.epoch_s).pem
             await self.api.update(SECRETS, filled(secret, account, signing_key(kernel.seed), authority))
-            actions = [localized("wrote the token", "토큰 기록")]
-            difference = localized("it has no token", "토큰이 없음")
+            actions = [localized("wrote the token")]
+            difference = localized("it has no token")
         else:
             return
         self.acted(
             key,
-            observed=localized("a Secret for a ServiceAccount token", "ServiceAccount 토큰용 Secret"),
+            observed=localized("a Secret for a ServiceAccount token"),
             difference=difference,
             actions=actions,
         )

@@ -32,9 +32,7 @@ class BootstrapSigner(Controller):
     """The only key is the ConfigMap."""
 
     name = "bootstrap-signer"
-    compares = localized(
-        "bootstrap tokens vs. the signatures in cluster-info", "부트스트랩 토큰과 cluster-info의 서명"
-    )
+    compares = localized("bootstrap tokens vs. the signatures in cluster-info")
     account = "bootstrap-signer"
     workers = 1
 
@@ -65,9 +63,9 @@ class BootstrapSigner(Controller):
             return
         await self.api.update(CONFIGMAPS, put(info, "data", value=signed))
         self.acted(
-            key, observed=localized("the bootstrap tokens have changed", "부트스트랩 토큰이 변경됨"),
-            difference=localized("the signatures are out of date", "서명이 뒤처져 있음"),
-            actions=[localized("signed it", "서명")],
+            key, observed=localized("the bootstrap tokens have changed"),
+            difference=localized("the signatures are out of date"),
+            actions=[localized("signed it")],
         )
 
 

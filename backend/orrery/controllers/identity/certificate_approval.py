@@ -30,9 +30,7 @@ _KINDS = (
 
 class CertificateApprover(RequestController):
     name = "certificatesigningrequest-approving"
-    compares = localized(
-        "a kubelet's certificate request vs. that kubelet's permissions", "kubelet의 인증서 요청과 요청자의 권한"
-    )
+    compares = localized("a kubelet's certificate request vs. that kubelet's permissions")
 
     async def sync(self, key: str) -> None:
         found = cached(self._requests.cache, key)
@@ -67,9 +65,9 @@ class CertificateApprover(RequestController):
         await self.api.update(CERTIFICATESIGNINGREQUESTS, changed, "approval")
         self.acted(
             key,
-            observed=localized("a kubelet is requesting a certificate", "kubelet이 인증서를 요청함"),
-            difference=localized("the kubelet is allowed to request this certificate", "받을 권한이 있음"),
-            actions=[localized("approved the request", "요청 승인")],
+            observed=localized("a kubelet is requesting a certificate"),
+            difference=localized("the kubelet is allowed to request this certificate"),
+            actions=[localized("approved the request")],
         )
 
 
@@ -77,9 +75,7 @@ class CertificateCleaner(RequestController):
     """Deletes requests that have been answered for an hour, or pending for a day."""
 
     name = "certificatesigningrequest-cleaner"
-    compares = localized(
-        "the age of certificate requests vs. their retention period", "인증서 요청의 경과 시간과 보관 기간"
-    )
+    compares = localized("the age of certificate requests vs. their retention period")
 
     async def sync(self, key: str) -> None:
         found = cached(self._requests.cache, key)
@@ -94,8 +90,8 @@ class CertificateCleaner(RequestController):
             self.queue.add_after(key, left_ns + SECOND)
             return
         observed = (
-            localized("the request has been pending for a day", "요청에 하루 동안 인증서가 발급되지 않음")
-            if is_open else localized("the request was processed an hour ago", "요청이 처리된 지 1시간 지남")
+            localized("the request has been pending for a day")
+            if is_open else localized("the request was processed an hour ago")
         )
         self.acted(key, observed=observed, difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT])
         await self.api.delete(CERTIFICATESIGNINGREQUESTS, key)

@@ -60,7 +60,7 @@ class RequestController(Controller):
 
 class CertificateSigner(RequestController):
     name = "certificatesigningrequest-signing"
-    compares = localized("approved requests vs. the certificates issued for them", "승인된 요청과 발급된 인증서")
+    compares = localized("approved requests vs. the certificates issued for them")
 
     async def sync(self, key: str) -> None:
         found = cached(self._requests.cache, key)
@@ -83,10 +83,9 @@ class CertificateSigner(RequestController):
         await self._write(put(found, "status", "certificate", value=base64.b64encode(issued.encode()).decode()))
         self.acted(
             key,
-            observed=localized("the request is approved", "요청이 승인됨"),
-            difference=localized("there is no certificate", "인증서가 없음"),
-            actions=[localized("issued a certificate for {subject}", "{subject}의 인증서 발급",
-                               subject=asked.subject.common_name)],
+            observed=localized("the request is approved"),
+            difference=localized("there is no certificate"),
+            actions=[localized("issued a certificate for {subject}", subject=asked.subject.common_name)],
         )
 
     def _issue(self, found: Document, asked: x509.CertificateRequest, purpose: str) -> str:

@@ -16,10 +16,7 @@ class ClusterRoleAggregationController(Controller):
     """Keys are ClusterRoles with an ``aggregationRule``."""
 
     name = "clusterrole-aggregation"
-    compares = localized(
-        "an aggregated ClusterRole's rules vs. the rules of the selected roles",
-        "ClusterRole의 규칙과 그것이 선택한 롤들의 규칙",
-    )
+    compares = localized("an aggregated ClusterRole's rules vs. the rules of the selected roles")
 
     def start(self) -> None:
         self._roles = self.informers.of(CLUSTERROLES)
@@ -41,9 +38,9 @@ class ClusterRoleAggregationController(Controller):
         await self.api.patch(CLUSTERROLES, key, {"rules": rules})
         self.acted(
             key,
-            observed=localized("a ClusterRole that it selects has changed", "레이블이 맞는 ClusterRole이 바뀜"),
-            difference=localized("its rules are out of date", "규칙이 최신이 아님"),
-            actions=[localized("updated its rules ({count} in total)", "규칙 {count}개 기록", count=len(rules))],
+            observed=localized("a ClusterRole that it selects has changed"),
+            difference=localized("its rules are out of date"),
+            actions=[localized("updated its rules ({count} in total)", count=len(rules))],
         )
 
     def _combined(self, role: Document) -> list[Document]:

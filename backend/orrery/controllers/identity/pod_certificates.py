@@ -19,9 +19,7 @@ class PodCertificateCleaner(Controller):
     """Keys are requests."""
 
     name = "podcertificaterequest-cleaner"
-    compares = localized(
-        "the age of PodCertificateRequests vs. their retention period", "PodCertificateRequest의 경과 시간과 보관 기간"
-    )
+    compares = localized("the age of PodCertificateRequests vs. their retention period")
     account = "podcertificaterequestcleaner"
     workers = 1
 
@@ -37,7 +35,7 @@ class PodCertificateCleaner(Controller):
         if left_ns > 0:
             self.queue.add_after(key, left_ns + SECOND)
             return
-        observed = localized("the request is 15 minutes old", "요청이 만들어진 지 15분 지남")
+        observed = localized("the request is 15 minutes old")
         self.acted(key, observed=observed, difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT])
         namespace, name = split(key)
         await self.api.delete(PODCERTIFICATEREQUESTS, name, namespace)

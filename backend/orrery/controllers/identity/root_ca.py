@@ -25,9 +25,7 @@ class RootCaPublisher(Controller):
     """Keys are namespaces."""
 
     name = "root-ca-certificate-publisher"
-    compares = localized(
-        "the cluster's CA certificate vs. its copy in each namespace", "클러스터의 CA 인증서와 각 네임스페이스의 사본"
-    )
+    compares = localized("the cluster's CA certificate vs. its copy in each namespace")
     account = "root-ca-cert-publisher"
     workers = 1
 
@@ -57,7 +55,7 @@ class RootCaPublisher(Controller):
         await self.api.create(CONFIGMAPS, {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data})
         self.acted(
             key,
-            observed=localized("the cluster's certificate is missing", "클러스터 인증서가 없음"),
+            observed=localized("the cluster's certificate is missing"),
             difference=reports.ONE_IS_NEEDED,
             actions=[reports.created(NAME)],
         )

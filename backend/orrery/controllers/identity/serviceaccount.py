@@ -17,7 +17,7 @@ class ServiceAccountController(Controller):
     """Keys are namespaces."""
 
     name = "serviceaccount"
-    compares = localized("namespaces vs. their default ServiceAccounts", "네임스페이스와 그 default ServiceAccount")
+    compares = localized("namespaces vs. their default ServiceAccounts")
     account = "service-account-controller"
     workers = 1
 
@@ -39,7 +39,7 @@ class ServiceAccountController(Controller):
         })
         self.acted(
             key,
-            observed=localized("no default ServiceAccount", "default ServiceAccount가 없음"),
+            observed=localized("no default ServiceAccount"),
             difference=reports.ONE_IS_NEEDED,
             actions=[reports.created(ACCOUNT)],
         )

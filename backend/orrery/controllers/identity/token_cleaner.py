@@ -25,9 +25,7 @@ class TokenCleaner(Controller):
     """Keys are Secrets with a bootstrap token."""
 
     name = "token-cleaner"
-    compares = localized(
-        "bootstrap token expiry times vs. the current time", "부트스트랩 토큰의 만료 시각과 현재 시각"
-    )
+    compares = localized("bootstrap token expiry times vs. the current time")
     account = "token-cleaner"
     workers = 1
 
@@ -49,7 +47,7 @@ class TokenCleaner(Controller):
             self.queue.add_after(key, left_ns)
             return
         self.acted(
-            key, observed=localized("the token has expired", "토큰이 만료됨"), difference=reports.MUST_BE_DELETED,
+            key, observed=localized("the token has expired"), difference=reports.MUST_BE_DELETED,
             actions=[reports.DELETED_IT],
         )
         await self.api.delete(SECRETS, name_of(secret), namespace_of(secret), uid=uid_of(secret))

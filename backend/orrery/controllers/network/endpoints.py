@@ -45,7 +45,7 @@ class EndpointsController(ServicePodsController):
     """Keys are Services."""
 
     name = "endpoints"
-    compares = localized("a Service's Pods vs. its Endpoints", "Service가 선택한 Pod와 그 Endpoints")
+    compares = localized("a Service's Pods vs. its Endpoints")
     account = "endpoint-controller"
     component = "endpoint-controller"
 
@@ -62,8 +62,8 @@ class EndpointsController(ServicePodsController):
             self._times.forget(key)
             if there is not None and labels_of(there).get(MANAGED_BY) == MANAGER:
                 self.acted(
-                    key, observed=localized("the Service is gone", "Service가 없어짐"),
-                    difference=localized("its Endpoints are still there", "Endpoints가 남아 있음"),
+                    key, observed=localized("the Service is gone"),
+                    difference=localized("its Endpoints are still there"),
                     actions=[reports.DELETED_IT],
                 )
                 await self.api.delete(ENDPOINTS, name_of(there), namespace_of(there))
@@ -80,8 +80,8 @@ class EndpointsController(ServicePodsController):
             return
         self.acted(
             key, observed=reports.behind_service(len(pods), sum(map(pod_is_ready, pods))),
-            difference=localized("its Endpoints are out of date", "Endpoints가 이와 다름"),
-            actions=[localized("updated its Endpoints", "Endpoints 기록")],
+            difference=localized("its Endpoints are out of date"),
+            actions=[localized("updated its Endpoints")],
         )
         if there is None:
             metadata = {"name": name_of(service), "namespace": namespace_of(service), "labels": labels}

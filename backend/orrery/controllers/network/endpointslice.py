@@ -51,9 +51,7 @@ class EndpointSliceController(ServicePodsController):
 
     name = "endpointslice"
     resource = SERVICES
-    compares = localized(
-        "a Service's Pods vs. its EndpointSlices", "Service가 선택한 Pod와 그 EndpointSlice"
-    )
+    compares = localized("a Service's Pods vs. its EndpointSlices")
     component = "endpoint-slice-controller"
 
     def start(self) -> None:

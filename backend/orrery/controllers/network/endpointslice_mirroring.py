@@ -41,9 +41,7 @@ class EndpointSliceMirroringController(Controller):
     """Keys are Endpoints, which are named like their Service."""
 
     name = "endpointslicemirroring"
-    compares = localized(
-        "user-managed Endpoints vs. their EndpointSlices", "사용자가 쓴 Endpoints와 그 EndpointSlice"
-    )
+    compares = localized("user-managed Endpoints vs. their EndpointSlices")
     component = "endpoint-slice-mirroring-controller"
 
     def start(self) -> None:
@@ -106,7 +104,7 @@ class EndpointSliceMirroringController(Controller):
         count = sum(len(_addresses(subset)) for subset in (source or {}).get("subsets") or ())
         self.acted(
             key,
-            observed=localized("addresses in the Endpoints: {count}", "주소가 {count}개인 Endpoints", count=count),
+            observed=localized("addresses in the Endpoints: {count}", count=count),
             difference=reports.SLICES_DIFFER,
             actions=found.actions,
         )

@@ -49,13 +49,9 @@ class SliceChanges:
     def actions(self) -> list[str]:
         """A short text for each change."""
         return [
+            *(localized("created a slice (endpoints: {count})", count=len(new["endpoints"])) for new in self.create),
             *(localized(
-                "created a slice (endpoints: {count})", "엔드포인트 {count}개의 슬라이스 생성",
-                count=len(new["endpoints"]),
-            ) for new in self.create),
-            *(localized(
-                "updated {name} (endpoints: {count})", "{name}의 엔드포인트를 {count}개로 변경",
-                name=name_of(new), count=len(new["endpoints"]),
+                "updated {name} (endpoints: {count})", name=name_of(new), count=len(new["endpoints"]),
             ) for new in self.update),
             *(reports.deleted(name_of(old)) for old in self.delete),
         ]

@@ -57,9 +57,7 @@ class DeviceTaintEvictionController(Controller):
     """
 
     name = "device-taint-eviction"
-    compares = localized(
-        "device taints vs. the tolerations in ResourceClaims", "장치의 테인트와 클레임의 톨러레이션"
-    )
+    compares = localized("device taints vs. the tolerations in ResourceClaims")
 
     def start(self) -> None:
         self._pods = self.informers.of(PODS)
@@ -162,8 +160,8 @@ class DeviceTaintEvictionController(Controller):
     async def _evict(self, pod: Document, key: str) -> None:
         self.acted(
             key,
-            observed=localized("it uses a device that is tainted NoExecute", "NoExecute 테인트가 있는 장치를 사용함"),
-            difference=localized("its claim does not tolerate the taint", "클레임에 톨러레이션이 없음"),
+            observed=localized("it uses a device that is tainted NoExecute"),
+            difference=localized("its claim does not tolerate the taint"),
             actions=[reports.DELETED_IT],
         )
         self.recorder.event(pod, "Normal", "DeviceTaintManagerEviction", "Marking for deletion")

@@ -25,7 +25,7 @@ class NodeIpamController(Controller):
     may have failed."""
 
     name = "node-ipam"
-    compares = localized("Nodes vs. their assigned Pod networks", "노드와 노드에 할당된 Pod 네트워크")
+    compares = localized("Nodes vs. their assigned Pod networks")
     account = "node-controller"
     component = "cidrAllocator"
     workers = 1
@@ -64,9 +64,9 @@ class NodeIpamController(Controller):
         self._given[key] = cidrs
         self.acted(
             key,
-            observed=localized("no Pod network", "Pod 네트워크 대역이 없음"),
-            difference=localized("each Node needs one", "노드마다 하나씩 필요함"),
-            actions=[localized("allocated {cidr}", "{cidr} 할당", cidr=", ".join(cidrs))],
+            observed=localized("no Pod network"),
+            difference=localized("each Node needs one"),
+            actions=[localized("allocated {cidr}", cidr=", ".join(cidrs))],
         )
         patch = {"metadata": {"uid": uid_of(node)}, "spec": {"podCIDR": cidrs[0], "podCIDRs": cidrs}}
         await self.api.patch(NODES, key, patch, type="strategic")

@@ -68,7 +68,7 @@ class NodeLifecycleController(Controller):
 
     name = "node-lifecycle"
     resource = NODES
-    compares = localized("a Node's heartbeats vs. its conditions and taints", "노드의 하트비트와 그 컨디션·테인트")
+    compares = localized("a Node's heartbeats vs. its conditions and taints")
     account = "node-controller"
     component = "node-controller"
     workers = 1
@@ -113,7 +113,7 @@ class NodeLifecycleController(Controller):
                 self._silent[name] = None
                 if not _is_unknown(node):
                     self.process.kernel.fault_causes.no_answer_for(self.process, f"{name}/kubelet")
-                    title = localized("node {node} is silent", "{node} 노드의 하트비트가 끊김", node=name)
+                    title = localized("node {node} is silent", node=name)
                     self.process.start_flow(kind="eviction", title=title, subject=name)
                     self.queue.add(name)
         for name in [known for known in self._health if self._nodes.cache.get("", known) is None]:
@@ -193,11 +193,9 @@ class NodeLifecycleController(Controller):
         if labels := taints.stale_labels(node):
             self.acted(
                 key,
-                observed=localized("OS and architecture labels", "운영체제와 아키텍처 레이블이 있음"),
-                difference=localized(
-                    "the beta versions of these labels are missing or different", "베타 레이블이 없거나 값이 다름",
-                ),
-                actions=[localized("set {labels}", "{labels} 설정", labels=[*labels])],
+                observed=localized("OS and architecture labels"),
+                difference=localized("the beta versions of these labels are missing or different"),
+                actions=[localized("set {labels}", labels=[*labels])],
             )
             node = await self.api.patch(NODES, key, {"metadata": {"labels": labels}}, type="merge")
         if key in self._silent and not _is_unknown(node):
@@ -243,11 +241,9 @@ class NodeLifecycleController(Controller):
         grace_s = self.config.node_monitor_grace_period_ns // SECOND
         self.acted(
             name,
-            observed=localized(
-                "its Lease has not been renewed for {seconds} s", "{seconds}초 동안 Lease 갱신이 없음", seconds=grace_s
-            ),
-            difference=localized("it is still marked as Ready", "아직 Ready로 표시됨"),
-            actions=[localized("set its conditions to Unknown", "컨디션을 Unknown으로 변경")],
+            observed=localized("its Lease has not been renewed for {seconds} s", seconds=grace_s),
+            difference=localized("it is still marked as Ready"),
+            actions=[localized("set its conditions to Unknown")],
             reason=awaited,
         )
         if condition_is_true(node, "Ready"):
@@ -262,8 +258,8 @@ class NodeLifecycleController(Controller):
         self.acted(
             name_of(node),
             observed=_readiness(node),
-            difference=localized("its Pods still count as ready", "그 노드의 Pod가 아직 준비됨으로 표시됨"),
-            actions=[localized("marked {pod} not ready", "{pod} 준비 안 됨으로 표시", pod=name_of(p)) for p in pods],
+            difference=localized("its Pods still count as ready"),
+            actions=[localized("marked {pod} not ready", pod=name_of(p)) for p in pods],
         )
         for pod in pods:
             conditions = set_condition(conditions_of(pod), {"type": "Ready", "status": "False"}, now)
@@ -297,15 +293,15 @@ class NodeLifecycleController(Controller):
         self.acted(
             name,
             observed=_readiness(node),
-            difference=localized("its taints are out of date", "테인트가 이와 다름"),
+            difference=localized("its taints are out of date"),
             actions=[
                 *(
-                    localized("tainted it with {taint}", "테인트 {taint} 추가", taint=f"{taint[0]}:{taint[2]}")
+                    localized("tainted it with {taint}", taint=f"{taint[0]}:{taint[2]}")
                     for taint in has
                     if taint not in had
                 ),
                 *(
-                    localized("removed {taint}", "테인트 {taint} 제거", taint=f"{taint[0]}:{taint[2]}")
+                    localized("removed {taint}", taint=f"{taint[0]}:{taint[2]}")
                     for taint in had
                     if taint not in has
                 ),
@@ -337,7 +333,7 @@ class NodeLifecycleController(Controller):
 
 def _readiness(node: Document) -> str:
     status = (find_condition(node, "Ready") or {}).get("status", "missing")
-    return localized("Ready is {status}", "Ready 컨디션이 {status}", status=status)
+    return localized("Ready is {status}", status=status)
 
 
 def _is_unknown(node: Document) -> bool:

@@ -20,9 +20,7 @@ class NodeTtlController(Controller):
     """Keys are Nodes."""
 
     name = "ttl"
-    compares = localized(
-        "each Node's cache TTL vs. the right TTL for the cluster's size", "각 노드의 캐시 시간과 노드 수",
-    )
+    compares = localized("each Node's cache TTL vs. the right TTL for the cluster's size")
 
     def start(self) -> None:
         self._step = 0
@@ -49,8 +47,8 @@ class NodeTtlController(Controller):
         if node is None or annotations_of(node).get(ANNOTATION) == seconds:
             return
         self.acted(
-            key, observed=localized("Nodes: {count}", "노드 {count}개", count=len(self._nodes.cache)),
-            difference=localized("its cache TTL is missing or wrong", "캐시 시간이 없거나 다름"),
-            actions=[localized("set it to {seconds} s", "{seconds}초로 설정", seconds=seconds)],
+            key, observed=localized("Nodes: {count}", count=len(self._nodes.cache)),
+            difference=localized("its cache TTL is missing or wrong"),
+            actions=[localized("set it to {seconds} s", seconds=seconds)],
         )
         await self.api.patch(NODES, key, {"metadata": {"annotations": {ANNOTATION: seconds}}}, type="strategic")

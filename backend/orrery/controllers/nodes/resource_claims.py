@@ -42,16 +42,14 @@ from orrery.machinery.workloads.resource_claims import (
 
 CLAIM = "claim:"
 MAX_BASE = 57  # of a generated name: it gets five more characters
-_POD_IS_DONE = localized("a Pod that used the claim has terminated", "클레임을 쓰던 Pod가 끝남")
+_POD_IS_DONE = localized("a Pod that used the claim has terminated")
 
 
 class ResourceClaimController(Controller):
     """Keys are Pods, and claims with the prefix ``claim:``."""
 
     name = "resource-claim"
-    compares = localized(
-        "Pods' device requests vs. their ResourceClaims", "Pod가 요청한 장치와 그 ResourceClaim"
-    )
+    compares = localized("Pods' device requests vs. their ResourceClaims")
     component = "resource_claim"
 
     def start(self) -> None:
@@ -109,9 +107,7 @@ class ResourceClaimController(Controller):
             await self.api.patch(PODS, name_of(pod), patch, namespace_of(pod), type="strategic", subresource="status")
             self.acted(
                 key,
-                observed=localized(
-                    "the Pod references a ResourceClaimTemplate", "Pod가 ResourceClaimTemplate을 사용함"
-                ),
+                observed=localized("the Pod references a ResourceClaimTemplate"),
                 difference=reports.NO_CLAIM,
                 actions=[reports.created_claim(claim) for claim in made.values()],
             )
@@ -149,9 +145,9 @@ class ResourceClaimController(Controller):
             if claim is not None and allocation_of(claim) is not None and not is_reserved_for(claim, pod):
                 self.acted(
                     key_of(pod),
-                    observed=localized("the Pod is scheduled and uses {claim}", "노드가 있고 {claim} 사용", claim=name),
-                    difference=localized("the claim is not reserved for this Pod", "클레임이 이 Pod에 예약되지 않음"),
-                    actions=[localized("reserved it", "예약")],
+                    observed=localized("the Pod is scheduled and uses {claim}", claim=name),
+                    difference=localized("the claim is not reserved for this Pod"),
+                    actions=[localized("reserved it")],
                 )
                 reserved = [*consumers_of(claim), consumer(pod)]
                 await self.api.update(RESOURCECLAIMS, put(claim, "status", "reservedFor", value=reserved), "status")
@@ -186,10 +182,8 @@ class ResourceClaimController(Controller):
         if valid:
             self.acted(
                 CLAIM + key_of(claim), observed=_POD_IS_DONE,
-                difference=localized(
-                    "the claim is still reserved for that Pod", "클레임이 아직 그 Pod에 예약되어 있음",
-                ),
-                actions=[localized("removed the reservation", "예약 해제")],
+                difference=localized("the claim is still reserved for that Pod"),
+                actions=[localized("removed the reservation")],
             )
             return await self.api.update(RESOURCECLAIMS, put(claim, "status", "reservedFor", value=valid), "status")
         freed = drop(claim, "status", "reservedFor")
@@ -199,15 +193,15 @@ class ResourceClaimController(Controller):
             freed = await self.api.update(RESOURCECLAIMS, freed, "status")
             self.acted(
                 CLAIM + key_of(claim),
-                observed=localized("no Pod uses the claim", "클레임을 쓰는 Pod가 없음"),
-                difference=localized("it still has devices", "아직 장치를 가지고 있음"),
-                actions=[localized("freed its devices", "장치 해제")],
+                observed=localized("no Pod uses the claim"),
+                difference=localized("it still has devices"),
+                actions=[localized("freed its devices")],
             )
         left = [each for each in meta(freed).get("finalizers") or () if each != FINALIZER]
         if has_finalizer:
             self.acted(
-                CLAIM + key_of(claim), observed=localized("the claim has no devices", "클레임에 장치가 없음"),
-                difference=localized("a finalizer still protects it", "파이널라이저가 아직 보호하고 있음"),
+                CLAIM + key_of(claim), observed=localized("the claim has no devices"),
+                difference=localized("a finalizer still protects it"),
                 actions=[reports.REMOVED_FINALIZER],
             )
             freed = await self.api.update(RESOURCECLAIMS, put(freed, "metadata", "finalizers", value=left))

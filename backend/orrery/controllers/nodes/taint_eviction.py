@@ -35,9 +35,7 @@ class TaintEvictionController(Controller):
 
     name = "taint-eviction"
     resource = PODS
-    compares = localized(
-        "a node's NoExecute taints vs. the tolerations of its Pods", "노드의 NoExecute 테인트와 Pod의 톨러레이션"
-    )
+    compares = localized("a node's NoExecute taints vs. the tolerations of its Pods")
     account = "node-controller"
 
     def start(self) -> None:
@@ -120,14 +118,10 @@ class TaintEvictionController(Controller):
         node = node_name_of(pod)
         self.acted(
             key,
-            observed=localized("on {node}, which is tainted NoExecute", "{node}에 NoExecute 테인트가 있음", node=node),
-            difference=localized(
-                "its toleration of {seconds} s has expired",
-                "톨러레이션이 허용한 {seconds}초가 지남",
-                seconds=seconds,
-            )
+            observed=localized("on {node}, which is tainted NoExecute", node=node),
+            difference=localized("its toleration of {seconds} s has expired", seconds=seconds)
             if seconds
-            else localized("not tolerated", "톨러레이션이 없음"),
+            else localized("not tolerated"),
             actions=[reports.DELETED_IT],
             reason=reasons.TolerationOver(node, taint, seconds),
         )

@@ -73,9 +73,7 @@ class AttachDetachController(Controller):
     """Keys are nodes."""
 
     name = "attachdetach"
-    compares = localized(
-        "the volumes needed on a node vs. the volumes attached to it", "노드의 Pod가 쓰는 볼륨과 그 노드에 연결된 볼륨"
-    )
+    compares = localized("the volumes needed on a node vs. the volumes attached to it")
     component = "attachdetach-controller"
     workers = 1
 
@@ -195,9 +193,9 @@ class AttachDetachController(Controller):
                 volume = dig(attachment, "spec", "source", "persistentVolumeName") or self._identity_of(attachment)
                 self.acted(
                     key,
-                    observed=localized("no Pod uses {volume}", "{volume}(을/를) 쓰는 Pod가 없음", volume=volume),
-                    difference=localized("it is attached", "노드에 연결되어 있음"),
-                    actions=[localized("detach it", "볼륨 분리")],
+                    observed=localized("no Pod uses {volume}", volume=volume),
+                    difference=localized("it is attached"),
+                    actions=[localized("detach it")],
                 )
         for name, (pod, volume) in wanted.items():
             if self._attachments.cache.get("", name) is None and not self._is_held_elsewhere(pod, volume, key):
@@ -237,11 +235,9 @@ class AttachDetachController(Controller):
         self._disks[key] = before | disks  # until the write is known to have succeeded
         if node is not None and (disks != before or disks != attached_to(node)):
             self.acted(
-                key, observed=localized(
-                    "disks used by its Pods: {count}", "Pod가 디스크 {count}개 사용", count=len(disks),
-                ),
+                key, observed=localized("disks used by its Pods: {count}", count=len(disks)),
                 difference=reports.STATUS_IS_OLD,
-                actions=[localized("listed them as attached", "연결된 디스크로 기록")],
+                actions=[localized("listed them as attached")],
             )
             status = {"volumesAttached": [{"name": disk, "devicePath": path} for disk, path in disks.items()] or None}
             await self.api.patch(NODES, key, {"status": status}, type="merge", subresource="status")
@@ -334,9 +330,9 @@ class AttachDetachController(Controller):
         })
         self.acted(
             node,
-            observed=localized("a Pod uses {volume}", "{volume}(을/를) 쓰는 Pod가 있음", volume=name_of(volume)),
-            difference=localized("it is not attached", "노드에 연결되지 않음"),
-            actions=[localized("attach it", "볼륨 연결")],
+            observed=localized("a Pod uses {volume}", volume=name_of(volume)),
+            difference=localized("it is not attached"),
+            actions=[localized("attach it")],
         )
 
 

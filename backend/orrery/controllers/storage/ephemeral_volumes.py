@@ -26,7 +26,7 @@ class EphemeralVolumeController(Controller):
 
     name = "ephemeral-volume"
     resource = PODS
-    compares = localized("Pods' ephemeral volumes vs. existing claims", "Pod의 임시 볼륨과 그 클레임")
+    compares = localized("Pods' ephemeral volumes vs. existing claims")
     component = "ephemeral_volume"
 
     def start(self) -> None:
@@ -66,9 +66,7 @@ class EphemeralVolumeController(Controller):
         })
         self.acted(
             key,
-            observed=localized(
-                "volume {volume} is ephemeral", "{volume} 볼륨은 임시 볼륨", volume=volume.get("name", "")
-            ),
+            observed=localized("volume {volume} is ephemeral", volume=volume.get("name", "")),
             difference=reports.NO_CLAIM,
             actions=[reports.created_claim(name)],
         )

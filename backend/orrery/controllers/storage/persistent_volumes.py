@@ -67,9 +67,7 @@ class PersistentVolumeBinder(Controller):
     """Keys are claims ("namespace/name") and volumes (a name alone)."""
 
     name = "persistentvolume-binder"
-    compares = localized(
-        "volume claims vs. the volumes that are available or bound", "클레임과, 그에 맞거나 바인딩된 볼륨"
-    )
+    compares = localized("volume claims vs. the volumes that are available or bound")
     account = "persistent-volume-binder"
     component = "persistentvolume-controller"
     workers = 1
@@ -137,9 +135,9 @@ class PersistentVolumeBinder(Controller):
         if plugin is None or marks.get(MIGRATED_TO_ANNOTATION) == plugin.driver:
             return False
         self.acted(
-            key, observed=localized("{plugin} provisioned it", "{plugin}(이/가) 프로비저닝함", plugin=plugin.name),
-            difference=localized("a CSI driver has replaced that plugin", "그 플러그인은 CSI 드라이버로 대체됨"),
-            actions=[localized("handed it over to {driver}", "{driver}에 맡김", driver=plugin.driver)],
+            key, observed=localized("{plugin} provisioned it", plugin=plugin.name),
+            difference=localized("a CSI driver has replaced that plugin"),
+            actions=[localized("handed it over to {driver}", driver=plugin.driver)],
         )
         changed = annotated(obj, {MIGRATED_TO_ANNOTATION: plugin.driver})
         await self.api.update(PERSISTENTVOLUMECLAIMS if is_claim else PERSISTENTVOLUMES, changed)
@@ -206,12 +204,10 @@ class PersistentVolumeBinder(Controller):
             await self.api.update(PERSISTENTVOLUMECLAIMS, annotated(claim, marks))
             self.acted(
                 key,
-                observed=localized("no volume matches the claim", "맞는 볼륨이 없음"),
-                difference=localized(
-                    "class {name} has a provisioner", "{name} 클래스에 프로비저너가 있음", name=class_of(claim),
-                ),
+                observed=localized("no volume matches the claim"),
+                difference=localized("class {name} has a provisioner", name=class_of(claim)),
                 actions=[
-                    localized("asked {provisioner} for a volume", "{provisioner}에 볼륨 요청", provisioner=provisioner),
+                    localized("asked {provisioner} for a volume", provisioner=provisioner),
                 ],
             )
         if provisioner in (host_path.HOST_PATH, host_path.MINIKUBE, ZONAL_DISKS):
@@ -318,24 +314,22 @@ class PersistentVolumeBinder(Controller):
         wanted = reserved_for(volume, claim)
         if wanted != volume:
             volume = await self.api.update(PERSISTENTVOLUMES, wanted)
-            actions.append(localized(
-                "reserved {volume} for the claim", "{volume}(을/를) 클레임에 예약", volume=name_of(volume),
-            ))
+            actions.append(localized("reserved {volume} for the claim", volume=name_of(volume)))
         if await self._volume_phase(volume, "Bound"):
-            actions.append(localized("{volume} is Bound", "{volume}(이/가) Bound", volume=name_of(volume)))
+            actions.append(localized("{volume} is Bound", volume=name_of(volume)))
         marks: dict[str, str | None] = {BIND_COMPLETED_ANNOTATION: "yes"}
         if not volume_name_of(claim):
             marks[BOUND_BY_CONTROLLER_ANNOTATION] = "yes"
         if not volume_name_of(claim) or BIND_COMPLETED_ANNOTATION not in annotations_of(claim):
             named = {**claim, "spec": {**claim["spec"], "volumeName": name_of(volume)}}
             claim = await self.api.update(PERSISTENTVOLUMECLAIMS, annotated(named, marks))
-            actions.append(localized("the claim references {volume}", "클레임에 {volume} 기록", volume=name_of(volume)))
+            actions.append(localized("the claim references {volume}", volume=name_of(volume)))
         if await self._claim_phase(claim, "Bound", volume):
-            actions.append(localized("the claim is Bound", "클레임이 Bound"))
+            actions.append(localized("the claim is Bound"))
         self.acted(
             key,
-            observed=localized("{volume} matches the claim", "{volume}(이/가) 요구에 맞음", volume=name_of(volume)),
-            difference=localized("they are not bound", "서로 바인딩되지 않음"),
+            observed=localized("{volume} matches the claim", volume=name_of(volume)),
+            difference=localized("they are not bound"),
             actions=actions,
         )
 
@@ -363,7 +357,7 @@ class PersistentVolumeBinder(Controller):
                 await self._reclaim(key, volume)
         else:
             await self._unbind(
-                volume, localized("its claim is bound to a different volume", "클레임에 다른 볼륨이 있음")
+                volume, localized("its claim is bound to a different volume")
             )
 
     async def _release(self, key: str, volume: Document, reference: Document) -> None:
@@ -374,9 +368,7 @@ class PersistentVolumeBinder(Controller):
             self.acted(
                 key,
                 observed=localized(
-                    "claim {claim} is gone",
-                    "클레임 {claim}(이/가) 없어짐",
-                    claim=f"{reference.get('namespace')}/{reference.get('name')}",
+                    "claim {claim} is gone", claim=f"{reference.get('namespace')}/{reference.get('name')}",
                 ),
                 difference=reports.CLAIM_IS_GONE,
                 actions=[reports.RELEASED_IT],
@@ -413,14 +405,14 @@ class PersistentVolumeBinder(Controller):
             if resource_version_of(await self.api.get(PERSISTENTVOLUMES, key)) != resource_version_of(volume):
                 return  # the cache is behind, and another claim may have the volume by now
             self.acted(
-                key, observed=reports.CLAIM_IS_GONE, difference=localized("it must be emptied", "비워야 함"),
+                key, observed=reports.CLAIM_IS_GONE, difference=localized("it must be emptied"),
                 actions=[reports.created(name_of(wanted))],
             )
             await self.api.create(PODS, wanted)
         elif dig(pod, "status", "phase") == "Succeeded":
             self._recycled_ns.pop(key, None)
             await self.api.delete(PODS, name_of(pod), reclaiming.NAMESPACE)
-            await self._unbind(volume, localized("it is empty", "비어 있음"))
+            await self._unbind(volume, localized("it is empty"))
             self.recorder.event(volume, "Normal", "VolumeRecycled", "Volume recycled")
         elif pod_is_terminal(pod):
             self._recycled_ns[key] = self.process.now_ns
@@ -443,8 +435,8 @@ class PersistentVolumeBinder(Controller):
         """Frees a volume. If a user has reserved it for a claim, it stays reserved for a claim of that name."""
         self.acted(
             name_of(volume), observed=observed,
-            difference=localized("the volume is still reserved for that claim", "아직 그 클레임에 예약되어 있음"),
-            actions=[localized("made it available", "사용 가능으로 변경")],
+            difference=localized("the volume is still reserved for that claim"),
+            actions=[localized("made it available")],
         )
         freed = annotated(volume, {BOUND_BY_CONTROLLER_ANNOTATION: None})
         spec = {field: value for field, value in freed["spec"].items() if field != "claimRef"}

@@ -21,7 +21,7 @@ class VolumeExpansionController(Controller):
     """Keys are claims that are too small."""
 
     name = "persistentvolume-expander"
-    compares = localized("a claim's requested size vs. its actual size", "클레임이 요청한 크기와 현재 크기")
+    compares = localized("a claim's requested size vs. its actual size")
     component = "volume_expand"
     account = "expand-controller"
     workers = 10
@@ -47,7 +47,7 @@ class VolumeExpansionController(Controller):
                 key,
                 observed=reports.claim_requests(requested_by(claim)),
                 difference=reports.VOLUME_IS_SMALLER,
-                actions=[localized("handed it over to an external resizer", "외부 리사이저에 맡김")],
+                actions=[localized("handed it over to an external resizer")],
             )
             message = "waiting for an external controller to expand this PVC"
             self.recorder.event(claim, "Normal", "ExternalExpanding", message)

@@ -30,9 +30,7 @@ class VolumeProtection(Controller):
     """Keys are claims ("namespace/name") and volumes (a name alone)."""
 
     name = "volume-protection"
-    compares = localized(
-        "claims and volumes marked for deletion vs. those still in use", "삭제 중인 클레임·볼륨과 사용 중인 클레임·볼륨"
-    )
+    compares = localized("claims and volumes marked for deletion vs. those still in use")
     account = "pvc-protection-controller"
     workers = 1
 
@@ -83,9 +81,9 @@ class VolumeProtection(Controller):
         await api.update(resource, {**obj, "metadata": {**meta(obj), "finalizers": left}})
         self.acted(
             key,
-            observed=localized("it is being deleted", "삭제 중"),
-            difference=localized("nothing uses it", "쓰는 곳이 없음"),
-            actions=[localized("allowed the deletion", "삭제 허용")],
+            observed=localized("it is being deleted"),
+            difference=localized("nothing uses it"),
+            actions=[localized("allowed the deletion")],
         )
 
 

@@ -45,7 +45,7 @@ class CronJobController(Controller):
 
     name = "cronjob"
     resource = CRONJOBS
-    compares = localized("a CronJob's schedule vs. the Jobs that it has started", "CronJob의 일정과 이미 시작한 Job")
+    compares = localized("a CronJob's schedule vs. the Jobs that it has started")
 
     def start(self) -> None:
         self._cron_jobs = self.informers.of(CRONJOBS)
@@ -158,7 +158,7 @@ class CronJobController(Controller):
             return dict(status)
         if status.get("active") and spec["concurrencyPolicy"] == REPLACE:
             for job in status["active"]:
-                why = localized("it is being replaced", "새 Job으로 교체함")
+                why = localized("it is being replaced")
                 await self._delete(key, cron_job, job["name"], why, reasons.RunReplaced())
             status = _with_active(status, [])
         status = await self._create(key, cron_job, status, due_s)
@@ -169,9 +169,9 @@ class CronJobController(Controller):
         wanted = job_for(cron_job, due_s)
         self.acted(
             key,
-            observed=localized("scheduled for {time}", "예정 시각 {time}", time=format_time(due_s * SECOND)),
+            observed=localized("scheduled for {time}", time=format_time(due_s * SECOND)),
             difference=reports.ONE_IS_NEEDED,
-            actions=[localized("create {job}", "{job} 생성", job=name_of(wanted))],
+            actions=[localized("create {job}", job=name_of(wanted))],
         )
         try:
             made = await self.api.create(JOBS, wanted)
@@ -203,7 +203,7 @@ class CronJobController(Controller):
             ended = [job for job in jobs if is_job_finished(job) and job_state(job) == state and not is_deleting(job)]
             ended.sort(key=lambda job: (dig(job, "status", "startTime", default=""), name_of(job)))
             for job in ended[: len(ended) - limit] if limit is not None and len(ended) > limit else ():
-                why = localized("the history limit is {count}", "이력은 {count}개까지 보관", count=limit)
+                why = localized("the history limit is {count}", count=limit)
                 await self._delete(key, cron_job, name_of(job), why, reasons.HistoryFull(field, limit))
                 deleted.append(job)
         return deleted

@@ -40,10 +40,7 @@ class DaemonSetController(Controller):
 
     name = "daemonset"
     resource = DAEMONSETS
-    compares = localized(
-        "the nodes that need a DaemonSet's Pod vs. the nodes that have one",
-        "DaemonSet에 맞는 노드와 그 Pod가 실행 중인 노드",
-    )
+    compares = localized("the nodes that need a DaemonSet's Pod vs. the nodes that have one")
     workers = 2
     account = "daemon-set-controller"
 
@@ -134,10 +131,7 @@ class DaemonSetController(Controller):
         self.acted(
             key,
             observed=reports.has_pods(len(pods)),
-            difference=localized(
-                "each matching node needs an up-to-date Pod",
-                "노드마다 현재 템플릿의 Pod가 하나씩 있어야 함",
-            ),
+            difference=localized("each matching node needs an up-to-date Pod"),
             actions=actions,
             reason=why,
         )

@@ -43,9 +43,7 @@ class DeploymentController(Controller):
 
     name = "deployment"
     resource = DEPLOYMENTS
-    compares = localized(
-        "a Deployment's template and replicas vs. its ReplicaSets", "Deployment의 템플릿·레플리카 수와 그 ReplicaSet"
-    )
+    compares = localized("a Deployment's template and replicas vs. its ReplicaSets")
 
     def start(self) -> None:
         self._deployments = self.informers.of(DEPLOYMENTS)
@@ -114,13 +112,9 @@ class DeploymentController(Controller):
     def _report_update(self, deployment: Document, rs: Document) -> None:
         self.acted(
             key_of(deployment),
-            observed=localized(
-                "{name} is revision {number}", "{name}: 리비전 {number}", name=name_of(rs), number=plan.revision(rs)
-            ),
-            difference=localized(
-                "its annotations or minReadySeconds are out of date", "어노테이션이나 minReadySeconds가 뒤처져 있음"
-            ),
-            actions=[localized("updated it", "갱신")],
+            observed=localized("{name} is revision {number}", name=name_of(rs), number=plan.revision(rs)),
+            difference=localized("its annotations or minReadySeconds are out of date"),
+            actions=[localized("updated it")],
         )
 
     async def _patch_set(self, deployment: Document, rs: Document, patch: Document) -> Document:
@@ -248,15 +242,10 @@ class DeploymentController(Controller):
         name, size = name_of(wanted), plan.replicas(wanted)
         self.acted(
             key,
-            observed=localized("no ReplicaSet has the current template", "현재 템플릿의 ReplicaSet이 없음"),
+            observed=localized("no ReplicaSet has the current template"),
             difference=reports.ONE_IS_NEEDED,
             actions=[
-                localized(
-                    "created {name} (replicas: {count})",
-                    "레플리카 {count}개로 {name} 생성",
-                    name=name,
-                    count=size,
-                )
+                localized("created {name} (replicas: {count})", name=name, count=size)
             ],
             reason=reasons.TemplateChanged() if old else None,
         )
@@ -290,15 +279,9 @@ class DeploymentController(Controller):
         before = plan.replicas(rs)
         self.acted(
             key,
-            observed=localized(
-                "{name} has a replica count of {count}", "{name}의 레플리카가 {count}개", name=name_of(rs), count=before
-            ),
-            difference=localized(
-                "this rollout step needs a replica count of {count}",
-                "롤아웃 단계상 {count}개여야 함",
-                count=size,
-            ),
-            actions=[localized("scaled it to {count}", "{count}개로 조정", count=size)],
+            observed=localized("{name} has a replica count of {count}", name=name_of(rs), count=before),
+            difference=localized("this rollout step needs a replica count of {count}", count=size),
+            actions=[localized("scaled it to {count}", count=size)],
             reason=why,
         )
         annotations = {**annotations_of(rs), **plan.scale_annotations(deployment)}

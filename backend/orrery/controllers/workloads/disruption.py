@@ -70,10 +70,7 @@ class DisruptionController(Controller):
 
     name = "disruption"
     resource = PODDISRUPTIONBUDGETS
-    compares = localized(
-        "healthy Pods vs. the minimum required by a disruption budget",
-        "정상 Pod 수와 PodDisruptionBudget이 요구하는 수",
-    )
+    compares = localized("healthy Pods vs. the minimum required by a disruption budget")
     component = "controllermanager"
     workers = 1
 
@@ -229,14 +226,12 @@ class DisruptionController(Controller):
             key,
             observed=localized(
                 "{healthy} of {all} Pods are healthy; the minimum is {needed}",
-                "Pod {all}개 중 {healthy}개 정상, {needed}개는 유지해야 함",
                 healthy=counts.get("currentHealthy", 0), all=counts.get("expectedPods", 0),
                 needed=counts.get("desiredHealthy", 0),
             ),
             difference=reports.STATUS_IS_OLD if now == before
             else localized(
                 "the number of allowed evictions is now {now}, but the status still shows {before}",
-                "축출 허용 {before}개 → {now}개",
                 now=now, before=before,
             ),
             actions=[reports.WROTE_STATUS],
@@ -255,11 +250,10 @@ class DisruptionController(Controller):
             key,
             observed=localized(
                 "the Pod is still running two minutes after being marked as a DisruptionTarget ({reason})",
-                "중단 예고({reason}) 2분 뒤에도 실행 중",
                 reason=condition.get("reason", ""),
             ),
-            difference=localized("it was not disrupted", "중단되지 않을 것임"),
-            actions=[localized("set the condition to False", "컨디션 철회")],
+            difference=localized("it was not disrupted"),
+            actions=[localized("set the condition to False")],
         )
         off = {"type": "DisruptionTarget", "status": "False"}
         conditions = set_condition(conditions_of(pod), off, self.process.timestamp())

@@ -49,9 +49,7 @@ class JobController(Controller):
 
     name = "job"
     resource = JOBS
-    compares = localized(
-        "a Job's running and finished Pods vs. the number required", "Job의 실행 중이거나 끝난 Pod 수와 필요한 수"
-    )
+    compares = localized("a Job's running and finished Pods vs. the number required")
 
     def start(self) -> None:
         self._jobs = self.informers.of(JOBS)
@@ -111,10 +109,8 @@ class JobController(Controller):
         """Removes the finalizer of a Pod."""
         self.acted(
             key,
-            observed=localized("the Job no longer needs {pod}", "Job에 더는 필요 없는 {pod}", pod=name_of(pod)),
-            difference=localized(
-                "a finalizer keeps the Pod until it has been counted", "집계용 파이널라이저가 남아 있음",
-            ),
+            observed=localized("the Job no longer needs {pod}", pod=name_of(pod)),
+            difference=localized("a finalizer keeps the Pod until it has been counted"),
             actions=[reports.REMOVED_FINALIZER],
         )
         patch = {"metadata": {"uid": uid_of(pod), "$deleteFromPrimitiveList/finalizers": [plan.FINALIZER]}}
@@ -223,8 +219,8 @@ class _Sync:
 
     def _why(self, verdict: plan.JobEnd) -> Any:
         if verdict.final == "Complete":
-            return localized("enough Pods have succeeded", "충분히 성공함")
-        return localized("the Job has failed: {reason}", "Job 실패: {reason}", reason=verdict.reason)
+            return localized("enough Pods have succeeded")
+        return localized("the Job has failed: {reason}", reason=verdict.reason)
 
     # -- creating and deleting Pods
 

@@ -46,9 +46,7 @@ class ReplicaSetController(Controller):
     """Keys are ReplicaSets."""
 
     name = "replicaset"
-    compares = localized(
-        "a ReplicaSet's desired replicas vs. its actual Pods", "ReplicaSet의 레플리카 수와 실제 Pod 수"
-    )
+    compares = localized("a ReplicaSet's desired replicas vs. its actual Pods")
     resource: Resource = REPLICASETS
 
     def start(self) -> None:
@@ -193,10 +191,7 @@ class ReplicationController(ReplicaSetController):
     """The ReplicaSet controller, applied to the older kind. Keys are ReplicationControllers."""
 
     name = "replication"
-    compares = localized(
-        "a ReplicationController's desired replicas vs. its actual Pods",
-        "ReplicationController의 레플리카 수와 실제 Pod 수",
-    )
+    compares = localized("a ReplicationController's desired replicas vs. its actual Pods")
     resource = REPLICATIONCONTROLLERS
 
 

@@ -85,8 +85,8 @@ async def keep(controller: Controller, owners: Resource, owner: Document, revisi
         return present
     controller.acted(
         key_of(owner), observed=reports.old_revisions(len(old)),
-        difference=localized("the template differs from the newest revision", "템플릿이 최신 리비전이 아님"),
-        actions=[localized("saved it as revision {number}", "리비전 {number}(으로/로) 기록", number=number)],
+        difference=localized("the template differs from the newest revision"),
+        actions=[localized("saved it as revision {number}", number=number)],
     )
     if present is None:
         return await _make(controller.api, owners, owner, number)

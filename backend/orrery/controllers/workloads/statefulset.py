@@ -53,10 +53,7 @@ class StatefulSetController(Controller):
 
     name = "statefulset"
     resource = STATEFULSETS
-    compares = localized(
-        "a StatefulSet's replicas and template vs. its Pods and claims",
-        "StatefulSet의 레플리카 수·템플릿과 그 Pod·클레임",
-    )
+    compares = localized("a StatefulSet's replicas and template vs. its Pods and claims")
 
     def start(self) -> None:
         self._sets = self.informers.of(STATEFULSETS)
@@ -124,14 +121,10 @@ class StatefulSetController(Controller):
         self.acted(
             key,
             observed=reports.has_pods(len(pods)),
-            difference=localized(
-                "up-to-date Pods needed: {count}",
-                "현재 템플릿의 Pod {count}개가 필요함",
-                count=len(plan.ordinals(stateful_set)),
-            ),
+            difference=localized("up-to-date Pods needed: {count}", count=len(plan.ordinals(stateful_set))),
             actions=[
-                *(localized("create {pod}", "{pod} 생성", pod=name_of(pod)) for pod in steps.create),
-                *(localized("delete {pod}", "{pod} 삭제", pod=name_of(pod)) for pod in steps.delete),
+                *(localized("create {pod}", pod=name_of(pod)) for pod in steps.create),
+                *(localized("delete {pod}", pod=name_of(pod)) for pod in steps.delete),
             ],
             reason=steps.reason,
         )
@@ -161,8 +154,8 @@ class StatefulSetController(Controller):
         if labels:
             self.acted(
                 key, observed=name_of(pod),
-                difference=localized("its identity labels are missing or wrong", "레이블에 이름이 없음"),
-                actions=[localized("restored {labels}", "{labels} 복원", labels=[*labels])],
+                difference=localized("its identity labels are missing or wrong"),
+                actions=[localized("restored {labels}", labels=[*labels])],
             )
             patch = {"metadata": {"uid": uid_of(pod), "labels": labels}}
             written = await self.api.patch(PODS, name_of(pod), patch, namespace_of(pod), type="merge")
@@ -191,9 +184,9 @@ class StatefulSetController(Controller):
                 )
             self.acted(
                 key,
-                observed=localized("the claim {claim}", "클레임 {claim}", claim=name_of(found)),
-                difference=localized("its owners do not match the retention policy", "소유자가 보존 정책과 다름"),
-                actions=[localized("changed its owners", "소유자 변경")],
+                observed=localized("the claim {claim}", claim=name_of(found)),
+                difference=localized("its owners do not match the retention policy"),
+                actions=[localized("changed its owners")],
             )
             await self.api.update(PERSISTENTVOLUMECLAIMS, put(found, "metadata", "ownerReferences", value=owners))
             has_changed = True
@@ -218,7 +211,7 @@ class StatefulSetController(Controller):
         what, whose = f"Create Claim {name_of(wanted)}", f"Pod {name_of(pod)} in StatefulSet {name_of(stateful_set)}"
         if uid_of(pod):  # for a new Pod, this is part of its creation
             self.acted(
-                key_of(stateful_set), observed=localized("{pod} exists", "{pod} 있음", pod=name_of(pod)),
+                key_of(stateful_set), observed=localized("{pod} exists", pod=name_of(pod)),
                 difference=reports.NO_CLAIM, actions=[reports.created_claim(name_of(wanted))],
             )
         owners = plan.claim_owners(stateful_set, pod, wanted)

@@ -20,10 +20,7 @@ class TtlAfterFinishedController(Controller):
 
     name = "ttl-after-finished"
     resource = JOBS
-    compares = localized(
-        "the time since a Job finished vs. its ttlSecondsAfterFinished",
-        "Job이 끝난 뒤 지난 시간과 ttlSecondsAfterFinished",
-    )
+    compares = localized("the time since a Job finished vs. its ttlSecondsAfterFinished")
 
     def start(self) -> None:
         self._jobs = self.informers.of(JOBS)
@@ -48,7 +45,7 @@ class TtlAfterFinishedController(Controller):
             return
         self.acted(
             key,
-            observed=localized("finished {seconds} s ago", "{seconds}초 전에 종료됨", seconds=ttl_s),
+            observed=localized("finished {seconds} s ago", seconds=ttl_s),
             difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT], reason=kept,
         )
         await self.api.delete(JOBS, name_of(job), namespace_of(job), uid=uid_of(job), propagation="Foreground")

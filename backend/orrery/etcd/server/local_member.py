@@ -104,7 +104,7 @@ class LocalMember:
     def _begin_election(self, role: str) -> None:
         """Start a flow for the election. Repeated attempts without a majority belong to the same flow."""
         if role == "follower" or self._campaign == NO_CAUSE:
-            title = localized("{member} stands for election", "{member} 출마", member=self.name)
+            title = localized("{member} stands for election", member=self.name)
             self.process.start_flow(kind="election", title=title, subject=self.name)
             self._campaign = self._kernel.cause
         else:

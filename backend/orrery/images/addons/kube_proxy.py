@@ -26,9 +26,9 @@ from orrery.userland.program import Launch
 NAME = "kube-proxy"
 REPOSITORY = f"registry.k8s.io/{NAME}"
 _CHECK_NS = 5 * SECOND
-_NO_CONTAINER = localized("its container has exited", "컨테이너가 종료됨")
-_NO_POD = localized("it has no Pod on this node", "이 노드에 Pod가 없음")
-_FAILED = localized("it could not start", "시작하지 못함")
+_NO_CONTAINER = localized("its container has exited")
+_NO_POD = localized("it has no Pod on this node")
+_FAILED = localized("it could not start")
 
 Make = Callable[[Process, ApiClient, ProxySettings], KubeProxy]
 

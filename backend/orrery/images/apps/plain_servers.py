@@ -53,9 +53,7 @@ def _imitation(image: ContainerImage) -> Imitation:
 
 IMAGES = (
     *(replace(each, imitation=_imitation(each), note=localized(
-        "{name} is not simulated: a stand-in opens its usual ports and does nothing else.",
-        "{name}(은/는) 시뮬레이션하지 않습니다. 대체 프로그램이 기본 포트를 열기만 하고, 다른 일은 하지 않습니다.",
-        name=each.short_name,
+        "{name} is not simulated: a stand-in opens its usual ports and does nothing else.", name=each.short_name,
     )) for each in _SERVERS),
     anywhere("etcd", imitation=Imitation(grpc=lambda service: not service)),  # it only knows the server as a whole
 )

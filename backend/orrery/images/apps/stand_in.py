@@ -55,12 +55,10 @@ def stand_in(
     )
     unknown = localized(
         "The programs in the image {image} are not simulated; only shell commands run.",
-        "{image} 이미지의 프로그램은 시뮬레이션하지 않으며, 셸 명령만 실행됩니다.",
         image=reference.name.removeprefix("docker.io/").removeprefix("library/"),
     )
     if namesake is not None and _is_rebuilt(namesake, use):
-        note = localized("{unknown} The container runs a simulated {name} server instead.",
-                         "{unknown} 서버는 {name}의 모방 구현으로 대신합니다.", unknown=unknown, name=name)
+        note = localized("{unknown} The container runs a simulated {name} server instead.", unknown=unknown, name=name)
         image = replace(namesake, name=reference.name, conditions=StartConditions(), needs=(), note=note)
     else:
         if namesake is not None:
@@ -79,8 +77,6 @@ def plain_stand_in(reference: Reference, use: ContainerPurpose | None, startup_n
     """A server at every port, whatever the image and the Pod's command are."""
     note = localized(
         "A stand-in replaces this container's program and command. It responds on every port and passes every probe.",
-        "이 컨테이너의 프로그램과 명령 대신 대체 프로그램이 실행됩니다. 모든 포트에서 응답하고 모든 프로브를 "
-        "통과합니다.",
     )
     image = stand_in(reference, None, None, use)
     imitation = Imitation(answer=review_or_name, usage=ServerUsage(1, 1, 1, 1000))
@@ -89,23 +85,19 @@ def plain_stand_in(reference: Reference, use: ContainerPurpose | None, startup_n
 
 def standing_in(image: ContainerImage, use: ContainerPurpose, reason: str = "") -> ContainerImage:
     """The image with a stand-in for the programs that are not simulated."""
-    reason = reason or localized("This program is not simulated.", "이 프로그램은 시뮬레이션하지 않습니다.")
+    reason = reason or localized("This program is not simulated.")
     ports = _ports(use)
     if use.ends:
-        instead = localized("In an init container or a Job, a stand-in does nothing and exits successfully.",
-                            "초기화 컨테이너와 Job에서는 대체 프로그램이 아무 일도 하지 않고 성공으로 종료합니다.")
+        instead = localized("In an init container or a Job, a stand-in does nothing and exits successfully.")
     elif ports:
         instead = localized(
             "A stand-in server runs instead. It responds to HTTP on port {ports} and does nothing else.",
-            "서버 대신 대체 프로그램이 {ports} 포트에서 HTTP 요청에 응답하며, 다른 일은 하지 않습니다.",
             ports=[*map(str, ports)],
         )
     else:
         instead = localized(
             "A stand-in server runs instead. Since no port is declared, the stand-in responds to HTTP on every free "
             "port and does nothing else.",
-            "선언된 포트가 없어서 서버 대신 대체 프로그램이 비어 있는 모든 포트에서 HTTP 요청에 응답하며, "
-            "다른 일은 하지 않습니다.",
         )
     note = localized("{reason} {instead}", reason=reason, instead=instead)
     return replace(image, ports=ports, note=note, is_stand_in=True, ends=use.ends)

@@ -62,7 +62,7 @@ class Name(Argument):
     def problem(self, name: str, value: Any) -> str:
         if isinstance(value, str):
             return ""
-        return localized("{argument} must be a name", "{argument}(은/는) 이름이어야 합니다.", argument=name)
+        return localized("{argument} must be a name", argument=name)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -81,10 +81,9 @@ class Time(Argument):
         least, most = (bound // MILLISECOND if in_ms else bound for bound in (self.least, self.most))
         if _is_number(value) and least <= value <= most:
             return ""
-        unit = localized("milliseconds", "밀리초") if in_ms else localized("nanoseconds", "나노초")
+        unit = localized("milliseconds") if in_ms else localized("nanoseconds")
         return localized(
             "{argument} must be a number of {unit} from {least} to {most}",
-            "{argument}(은/는) {least}에서 {most} 사이의 {unit} 값이어야 합니다.",
             argument=name, unit=unit, least=least, most=most,
         )
 
@@ -103,11 +102,7 @@ class Share(Argument):
     def problem(self, name: str, value: Any) -> str:
         if _is_number(value) and 0 <= value <= 1:
             return ""
-        return localized(
-            "{argument} must be a fraction from 0 (none) to 1 (all)",
-            "{argument}(은/는) 0(없음)에서 1(전부) 사이의 비율이어야 합니다.",
-            argument=name,
-        )
+        return localized("{argument} must be a fraction from 0 (none) to 1 (all)", argument=name)
 
 
 class Switch(Argument):
@@ -116,9 +111,7 @@ class Switch(Argument):
     def problem(self, name: str, value: Any) -> str:
         if isinstance(value, bool):
             return ""
-        return localized(
-            "{argument} must be true or false", "{argument}(은/는) true 또는 false여야 합니다.", argument=name,
-        )
+        return localized("{argument} must be true or false", argument=name)
 
 
 class Text(Argument):
@@ -127,11 +120,7 @@ class Text(Argument):
     def problem(self, name: str, value: Any) -> str:
         if isinstance(value, str) and len(value) <= LONGEST_TEXT:
             return ""
-        return localized(
-            "{argument} must be a string of at most {most} characters",
-            "{argument}(은/는) {most}자 이하의 문자열이어야 합니다.",
-            argument=name, most=LONGEST_TEXT,
-        )
+        return localized("{argument} must be a string of at most {most} characters", argument=name, most=LONGEST_TEXT)
 
 
 class Groups(Argument):
@@ -144,11 +133,7 @@ class Groups(Argument):
             isinstance(group, list | tuple) and all(isinstance(host, str) for host in group) for group in value
         ):
             return ""
-        return localized(
-            "{argument} must be a list of groups, each a list of host names",
-            "{argument}(은/는) 그룹의 목록이고, 각 그룹은 호스트 이름의 목록이어야 합니다.",
-            argument=name,
-        )
+        return localized("{argument} must be a list of groups, each a list of host names", argument=name)
 
 
 def _is_number(value: Any) -> bool:

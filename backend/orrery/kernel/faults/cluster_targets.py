@@ -32,10 +32,7 @@ class ClusterTargets:
 
     def container(self, pod: str, name: str) -> TargetContainer:
         """Without `name`, the Pod's default container. Raises ValueError with a sentence."""
-        raise ValueError(localized(
-            "there is no Pod '{pod}': specify an existing one as namespace/name",
-            "{pod} Pod가 없습니다. 있는 Pod를 네임스페이스/이름 형식으로 지정하세요.", pod=pod,
-        ))
+        raise ValueError(localized("there is no Pod '{pod}': specify an existing one as namespace/name", pod=pod))
 
     def faulty_containers(self) -> Sequence[TargetContainer]:
         return ()

@@ -47,22 +47,12 @@ class Operation:
             elif each.required:
                 name = each.name if stored else each.request_name
                 raise BadArgument(
-                    localized(
-                        "{fault} needs {argument}",
-                        "{fault}에는 {argument}(이/가) 필요합니다.",
-                        fault=self.name,
-                        argument=name,
-                    ),
+                    localized("{fault} needs {argument}", fault=self.name, argument=name),
                     name,
                 )
         for name in left:
             raise BadArgument(
-                localized(
-                    "{fault} does not take {argument}",
-                    "{fault}에는 {argument}(을/를) 줄 수 없습니다.",
-                    fault=self.name,
-                    argument=name,
-                ),
+                localized("{fault} does not take {argument}", fault=self.name, argument=name),
                 name,
             )
         return found

@@ -23,9 +23,7 @@ def _restart(host: Host) -> None:
 def _cannot_shut_down(host: Host) -> str:
     if host.up and not host.off_by:
         return ""
-    return localized(
-        "{host} is already off or shutting down", "{host}(은/는) 이미 꺼졌거나 종료 중입니다.", host=host.name
-    )
+    return localized("{host} is already off or shutting down", host=host.name)
 
 
 def _shut_down(host: Host) -> None:
@@ -115,11 +113,7 @@ def _files(host: Host, path: str) -> list[str]:
 def _nothing_to_corrupt(host: Host, path: str = "", at: float = 0) -> str:
     if _files(host, path):
         return ""
-    return localized(
-        "there is nothing to corrupt: no file on {host} matches {path}*",
-        "{host}에 손상시킬 파일이 없습니다({path}*).",
-        path=path, host=host.name,
-    )
+    return localized("there is nothing to corrupt: no file on {host} matches {path}*", path=path, host=host.name)
 
 
 def _corrupt(host: Host, path: str, at: float) -> None:

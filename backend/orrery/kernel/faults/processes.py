@@ -15,7 +15,6 @@ def _cannot_start(process: Process) -> str:
         return ""
     return localized(
         "{component} cannot start: its host {host} is down. Restart the host first.",
-        "{component}(을/를) 시작할 수 없습니다. {host} 호스트가 꺼져 있으니 호스트부터 켜세요.",
         component=process.id, host=process.host.name,
     )
 

@@ -84,11 +84,7 @@ def find_target(kernel: Kernel, target: Target, values: Mapping[str, Any]) -> tu
         a, b = values["a"], values["b"]
         find_host(kernel, a), find_host(kernel, b)
         if a == b:
-            raise ValueError(localized(
-                "a link needs two different hosts, but both ends are {host}",
-                "링크는 서로 다른 두 호스트를 잇습니다. {host}에서 {host}(으로/로) 가는 링크는 없습니다.",
-                host=a,
-            ))
+            raise ValueError(localized("a link needs two different hosts, but both ends are {host}", host=a))
         return f"{a}|{b}", Ends(kernel.network, a, b)
     if target == "network":
         groups = values.get("groups")
@@ -110,17 +106,14 @@ def _process(kernel: Kernel, component: str) -> Process:
     try:
         return kernel.process(component)
     except KeyError:
-        raise ValueError(localized(
-            "there is no component '{component}'", "{component} 컴포넌트가 없습니다.", component=component,
-        )) from None
+        raise ValueError(localized("there is no component '{component}'", component=component)) from None
 
 
 def _zone(kernel: Kernel, name: str) -> TargetZone:
     zone = TargetZone(kernel, name)
     if not zone.hosts and zone not in faulty_zones(kernel):
         raise ValueError(localized(
-            "there is no zone '{zone}': use a value of the Nodes' topology.kubernetes.io/zone label",
-            "{zone} 존이 없습니다. 노드의 topology.kubernetes.io/zone 레이블 값을 쓰세요.", zone=name,
+            "there is no zone '{zone}': use a value of the Nodes' topology.kubernetes.io/zone label", zone=name,
         ))
     return zone
 
@@ -128,7 +121,7 @@ def _zone(kernel: Kernel, name: str) -> TargetZone:
 def find_host(kernel: Kernel, host: str) -> Host:
     """Raises ValueError with a sentence."""
     if host not in kernel.hosts:
-        raise ValueError(localized("there is no host '{host}'", "{host} 호스트가 없습니다.", host=host))
+        raise ValueError(localized("there is no host '{host}'", host=host))
     return kernel.hosts[host]
 
 
@@ -137,9 +130,5 @@ def _check_groups(kernel: Kernel, groups: Sequence[Sequence[str]]) -> None:
     for host in (host for group in groups for host in group):
         find_host(kernel, host)
         if host in seen:
-            raise ValueError(localized(
-                "host '{host}' is in two groups of the partition",
-                "{host} 호스트가 두 그룹에 들어 있습니다.",
-                host=host,
-            ))
+            raise ValueError(localized("host '{host}' is in two groups of the partition", host=host))
         seen.add(host)

@@ -14,9 +14,7 @@ if TYPE_CHECKING:
 def _already_off(zone: TargetZone) -> str:
     if any(host.up for host in zone.hosts):
         return ""
-    return localized(
-        "every machine in zone {zone} is already off", "{zone} 존의 머신이 이미 모두 꺼져 있습니다.", zone=zone.name
-    )
+    return localized("every machine in zone {zone} is already off", zone=zone.name)
 
 
 def _crash(zone: TargetZone) -> None:

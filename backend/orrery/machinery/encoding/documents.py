@@ -65,9 +65,7 @@ def read_document(text: str | bytes) -> Any:
     """The only document of a text; None for an empty text. Raises DocumentError."""
     documents = read_documents(text)
     if len(documents) > 1:
-        raise DocumentError(localized(
-            "there are {count} documents; keep one", "문서가 {count}개입니다. 하나만 남기세요.", count=len(documents),
-        ))
+        raise DocumentError(localized("there are {count} documents; keep one", count=len(documents)))
     return documents[0] if documents else None
 
 
@@ -96,12 +94,7 @@ def read_json(text: str | bytes, *, max_depth: int = MAX_DEPTH) -> Any:
         return parse_json(text, max_depth=max_depth)
     except ParseError as error:
         raise DocumentError(
-            localized(
-                "line {line}: not JSON: {problem}",
-                "{line}행이 올바른 JSON이 아닙니다. {problem}",
-                line=error.line,
-                problem=error.problem,
-            ),
+            localized("line {line}: not JSON: {problem}", line=error.line, problem=error.problem),
             error,
         ) from error
 
@@ -159,9 +152,7 @@ def _without_fences(text: str) -> str:
             lines[number] = "---" if inside and number > fences[0] else ""
         elif not inside and line.strip():
             raise DocumentError(localized(
-                "line {line} is outside the code block; paste only the text between the ``` lines",
-                "{line}행이 ``` 줄 바깥에 있습니다. ``` 줄 사이의 내용만 붙여 넣으세요.",
-                line=number + 1,
+                "line {line} is outside the code block; paste only the text between the ``` lines", line=number + 1,
             ))
     return "\n".join(lines)
 
@@ -180,66 +171,42 @@ def _explained(text: str, error: ParseError) -> DocumentError:
     if control is not None:
         message = localized(
             "line {line} contains the control character {code}; remove it",
-            "{line}행에 제어 문자 {code}(이/가) 있습니다. 지워 주세요.",
             line=_line_at(text, control.start()), code=f"U+{ord(control[0]):04X}",
         )
     elif here.lstrip().startswith("//") or text.lstrip().startswith("//"):
         line = line if here.lstrip().startswith("//") else _line_at(text, text.index("//"))
         message = localized(
-            "line {line} starts with //; YAML comments start with #, and JSON does not allow comments",
-            "{line}행이 //로 시작합니다. YAML 주석은 #으로 시작하고, JSON에는 주석이 없습니다.",
-            line=line,
+            "line {line} starts with //; YAML comments start with #, and JSON does not allow comments", line=line,
         )
     elif "cannot start any token" in problem and "\t" in here:
-        message = localized(
-            "line {line} is indented with a tab; use spaces",
-            "{line}행을 탭으로 들여 썼습니다. 공백을 쓰세요.",
-            line=line,
-        )
+        message = localized("line {line} is indented with a tab; use spaces", line=line)
     elif "mapping values are not allowed" in problem:
         message = localized(
             "line {line}: a key is not allowed here; check the indentation, and quote any value that contains ': '",
-            "{line}행: 여기에는 키가 올 수 없습니다. 들여쓰기를 확인하고, ': '이 든 텍스트는 따옴표로 묶으세요.",
             line=line,
         )
     elif "expected <block end>" in problem or "did not find expected key" in problem:
         message = localized(
             "line {line} does not line up with the lines above; check its indentation and its quotation marks",
-            "{line}행이 윗줄과 맞지 않습니다. 들여쓰기와 따옴표를 확인하세요.",
             line=line,
         )
     elif "could not find expected ':'" in problem:
-        message = localized(
-            "line {line}: a ':' is missing after the key, here or in the line above",
-            "{line}행: 이 줄이나 윗줄의 키 뒤에 ':'이 없습니다.",
-            line=line,
-        )
+        message = localized("line {line}: a ':' is missing after the key, here or in the line above", line=line)
     elif "found unexpected end of stream" in problem:
-        message = localized(
-            "line {line}: a quotation mark is not closed", "{line}행: 닫지 않은 따옴표가 있습니다.", line=begin_line,
-        )
+        message = localized("line {line}: a quotation mark is not closed", line=begin_line)
     elif "'<stream end>'" in problem:
-        message = localized(
-            "line {line}: a bracket is not closed", "{line}행: 닫지 않은 괄호가 있습니다.", line=begin_line,
-        )
+        message = localized("line {line}: a bracket is not closed", line=begin_line)
     elif (key := _repeated_key(problem)) in _FIRST_KEYS and error.column == 1:
         message = localized(
             "line {line}: the key {key} appears twice; if another object begins here, add the missing --- line above",
-            "{line}행: {key} 키가 두 번 나옵니다. 여기서 다른 오브젝트가 시작된다면 그 위에 빠진 --- 줄을 넣으세요.",
             line=line, key=key,
         )
     elif key:
-        message = localized(
-            "line {line}: the key {key} appears twice; remove one of them",
-            "{line}행: {key} 키가 두 번 나옵니다. 하나를 지우세요.",
-            line=line, key=key,
-        )
+        message = localized("line {line}: the key {key} appears twice; remove one of them", line=line, key=key)
     elif line:
-        message = localized("line {line}: {problem}", "{line}행: {problem}", line=line, problem=problem)
+        message = localized("line {line}: {problem}", line=line, problem=problem)
     else:
-        message = localized(
-            "this is not YAML: {problem}", "올바른 YAML이 아닙니다. {problem}", problem=problem.removeprefix("yaml: "),
-        )
+        message = localized("this is not YAML: {problem}", problem=problem.removeprefix("yaml: "))
     return DocumentError(message, error)
 
 
@@ -258,8 +225,6 @@ def _check_keys(document: Any, text: str) -> None:
             raise DocumentError(localized(
                 "line {line}: the key {key} contains typographic quotes or special spaces (common in copied text); "
                 "retype the key",
-                "{line}행: {key} 키에 둥근 따옴표나 특수 공백이 있습니다. 복사한 텍스트에 흔한 문제이니 그 문자를 다시 "
-                "입력하세요.",
                 line=_line_at(text, max(text.find(key), 0)), key=key,
             ))
 

@@ -26,10 +26,10 @@ KILLED = 137
 _LOST_POWER = 255
 _MAX_IMAGES = 10
 _KEPT = 2  # containers of one Pod: the newest, and the one before
-MANIFEST_REMOVED = localized("its manifest was removed", "매니페스트가 사라짐")
-_CHANGED = localized("its manifest was changed", "매니페스트가 바뀜")
-_NOT_CREATED = localized("its container cannot be created", "컨테이너를 만들 수 없음")
-_STOPPED = localized("its container was stopped", "컨테이너가 중지됨")
+MANIFEST_REMOVED = localized("its manifest was removed")
+_CHANGED = localized("its manifest was changed")
+_NOT_CREATED = localized("its container cannot be created")
+_STOPPED = localized("its container was stopped")
 
 
 def command_of(container: Spec) -> list[str]:

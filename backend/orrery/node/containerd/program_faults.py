@@ -69,8 +69,7 @@ class ContainerOnMachine(NamedTuple):
         if self.running is not None or (fault == "crash-loop" and machine.host.up and machine.answering(self.uid)):
             return ""
         return localized(
-            "the container {name} of {pod} is not running: try again once it has started",
-            "{pod}의 {name} 컨테이너가 실행 중이 아닙니다. 시작된 뒤에 다시 시도하세요.", name=self.name, pod=self.pod,
+            "the container {name} of {pod} is not running: try again once it has started", name=self.name, pod=self.pod,
         )
 
     def inject(self, fault: ContainerFault) -> None:

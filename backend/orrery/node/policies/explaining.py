@@ -18,32 +18,23 @@ def explained(
 ) -> LocalizedText:
     """Says why NetworkPolicies allowed or denied a connection, from the fields of a trace event."""
     if policy:
-        return localized(
-            "allowed by NetworkPolicy {policy}, rule {rule}", "NetworkPolicy {policy}의 규칙 {rule}(이/가) 허용",
-            policy=policy, rule=rule,
-        )
+        return localized("allowed by NetworkPolicy {policy}, rule {rule}", policy=policy, rule=rule)
     reasons = [_why(direction, name, found) for name, found in missed.items()]
     if direction == "Ingress":
-        return localized(
-            "no NetworkPolicy allows this connection to {pod} ({reasons})",
-            "{pod}(으로/로) 오는 이 연결을 허용하는 NetworkPolicy가 없음({reasons})", pod=pod, reasons=reasons,
-        )
-    return localized(
-        "no NetworkPolicy allows this connection from {pod} ({reasons})",
-        "{pod}에서 나가는 이 연결을 허용하는 NetworkPolicy가 없음({reasons})", pod=pod, reasons=reasons,
-    )
+        return localized("no NetworkPolicy allows this connection to {pod} ({reasons})", pod=pod, reasons=reasons)
+    return localized("no NetworkPolicy allows this connection from {pod} ({reasons})", pod=pod, reasons=reasons)
 
 
 def _why(direction: str, policy: str, missed: Sequence[str]) -> LocalizedText:
     if not missed:
-        return localized("{policy} has no rules", "{policy}에는 규칙이 없음", policy=policy)
+        return localized("{policy} has no rules", policy=policy)
     rules = [_miss(direction, number, found) for number, found in enumerate(missed, start=1)]
     return localized("{policy}: {rules}", policy=policy, rules=rules)
 
 
 def _miss(direction: str, number: int, found: str) -> LocalizedText:
     if found == PORT:
-        return localized("rule {number} is for other ports", "규칙 {number}(은/는) 다른 포트용", number=number)
+        return localized("rule {number} is for other ports", number=number)
     if direction == "Ingress":
-        return localized("rule {number} is for other clients", "규칙 {number}(은/는) 다른 클라이언트용", number=number)
-    return localized("rule {number} is for other destinations", "규칙 {number}(은/는) 다른 목적지용", number=number)
+        return localized("rule {number} is for other clients", number=number)
+    return localized("rule {number} is for other destinations", number=number)

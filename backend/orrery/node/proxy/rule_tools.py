@@ -58,12 +58,11 @@ def _in_mode(call: RuleCall, *modes: str, family: str = "") -> list[Netfilter]:
     if found is not None and found.config.mode in modes:
         return [each for each in every if family in ("", each.family)]
     if found is None:
-        note = localized("-- kube-proxy is not running on this host --", "-- 이 호스트에는 kube-proxy가 없습니다 --")
+        note = localized("-- kube-proxy is not running on this host --")
     else:
         mode = found.config.mode
         note = localized(
             "-- kube-proxy runs in {mode} mode here: {command} --",
-            "-- 이 호스트의 kube-proxy는 {mode} 모드입니다: {command} --",
             mode=mode, command=_SAVED.get(mode, "hnsdiag list loadbalancers"),
         )
     call.stderr(f"{call.translated(note)}\n")

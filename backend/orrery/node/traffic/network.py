@@ -191,7 +191,7 @@ class PodNetwork:
         if plugin is None:
             return ""
         if plugin.process.state == "hung":
-            return localized("kindnetd is not responding", "kindnetd가 응답하지 않음")
+            return localized("kindnetd is not responding")
         decision = plugin.decide(direction, flow)
         if decision is None:
             return ""

@@ -32,20 +32,16 @@ class EtcdHosts:
         names = (f"etcd-new-{number}" for number in range(1, MOST + 1))
         free = next((name for name in names if name not in self._kernel.hosts), None)
         if free is None:
-            raise ValueError(localized(
-                "the limit of {count} added hosts has been reached",
-                "이미 {count}대를 추가해서 더 추가할 수 없습니다.",
-                count=MOST,
-            ))
+            raise ValueError(localized("the limit of {count} added hosts has been reached", count=MOST))
         return free
 
     def _perform(self, payload: Mapping[str, Any]) -> int:
         host = payload["host"]
         if host in self._kernel.hosts:
-            raise ValueError(localized("host '{host}' already exists", "{host} 호스트가 이미 있습니다.", host=host))
+            raise ValueError(localized("host '{host}' already exists", host=host))
         flow = self._kernel.trace.start_flow(
             kind="other",
-            title=localized("add host {host} with an etcd member", "etcd 멤버가 있는 {host} 호스트 추가", host=host),
+            title=localized("add host {host} with an etcd member", host=host),
             subject=host,
             source="outside",
         )

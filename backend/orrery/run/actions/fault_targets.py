@@ -33,19 +33,14 @@ class FaultTargets(ClusterTargets):
         if name and name not in container_names(document):
             raise ValueError(localized(
                 "the Pod {pod} has no container '{name}': choose one of {names}",
-                "{pod} Pod에 {name} 컨테이너가 없습니다. {names} 중에서 고르세요.",
                 pod=pod, name=name, names=", ".join(container_names(document)),
             ))
         if (node := self._cluster.pods.nodes.get(node_name_of(document))) is None:
-            raise ValueError(localized(
-                "the Pod {pod} is not on a machine yet: try again when it is running",
-                "{pod} Pod가 아직 머신에 배치되지 않았습니다. 실행된 뒤에 다시 시도하세요.", pod=pod,
-            ))
+            raise ValueError(localized("the Pod {pod} is not on a machine yet: try again when it is running", pod=pod))
         for component in node.machine.components.values():
             if component.pod is not None and key_of(component.pod) == pod:
                 raise ValueError(localized(
                     "the Pod {pod} mirrors the component {component}: crash or hang that component instead",
-                    "{pod}(은/는) {component} 컴포넌트의 미러 Pod입니다. 그 컴포넌트에 장애를 주입하세요.",
                     pod=pod, component=component.process.id,
                 ))
         return ContainerOnMachine(node.machine.faults, pod, uid_on_node(document), name or main_container(document))

@@ -32,21 +32,15 @@ class RaftTimingControl:
         members = [process.id for process in self._cluster.processes if process.name == "etcd"]
         chosen = members if component is None else [member for member in members if member == component]
         if not chosen:
-            raise ValueError(localized(
-                "there is no etcd member '{member}'", "etcd 멤버 {member}(이/가) 없습니다.", member=component or "",
-            ))
+            raise ValueError(localized("there is no etcd member '{member}'", member=component or ""))
         if min(heartbeat_ms, election_ms) <= 0:
-            raise ValueError(localized(
-                "heartbeat and election timeout must be greater than 0",
-                "하트비트 간격과 선거 타임아웃은 0보다 커야 합니다.",
-            ))
+            raise ValueError(localized("heartbeat and election timeout must be greater than 0"))
         flow = self._kernel.trace.start_flow(
             kind="other",
             subject=component or "etcd",
             source="outside",
             title=localized(
                 "set heartbeat to {heartbeat} ms, election timeout to {election} ms",
-                "하트비트 간격 {heartbeat} ms, 선거 타임아웃 {election} ms로 변경",
                 heartbeat=heartbeat_ms, election=election_ms,
             ),
         )

@@ -72,13 +72,10 @@ class UserActions:
         if name == "partition" and sum(1 for group in arguments["groups"] if group) < 2:
             raise BadArgument(localized(
                 "a partition needs at least two groups of hosts, because it cuts the links between groups",
-                "네트워크 분할에는 호스트 그룹이 둘 이상 필요합니다. 그룹 사이의 링크만 끊기 때문입니다.",
             ), "groups")
         host = self._kernel.hosts.get(str(arguments.get("host") or arguments.get("component")).partition("/")[0])
         if host is not None and host.deleted:
-            raise ValueError(localized(
-                "the machine {host} was deleted", "{host} 머신은 삭제되었습니다.", host=host.name,
-            ))
+            raise ValueError(localized("the machine {host} was deleted", host=host.name))
         return int(self._kernel.inbox.take("fault", {"name": name, "arguments": arguments}))
 
     def chaos(self, *, on: bool, seed: int, wild: bool) -> int:
@@ -153,11 +150,9 @@ class UserActions:
     def _apply(self, payload: Mapping[str, Any]) -> int:
         documents, before = payload["documents"], payload.get("before")
         names = [_title_of(document) for document in documents]
-        title = localized("apply {object}", "{object} 적용", object=names[0])
+        title = localized("apply {object}", object=names[0])
         if len(names) > 1:
-            title = localized(
-                "apply {object} and {more} more", "{object} 외 {more}개 적용", object=names[0], more=len(names) - 1,
-            )
+            title = localized("apply {object} and {more} more", object=names[0], more=len(names) - 1)
         flow = self._start_flow(title, names[0])
 
         async def work() -> None:
@@ -174,12 +169,7 @@ class UserActions:
         name = f"deployments/{payload['name']}"
         replicas = payload["replicas"]
         flow = self._start_flow(
-            localized(
-                "scale {object} to {replicas}",
-                "{object}의 레플리카를 {replicas}개로 조정",
-                object=name,
-                replicas=replicas,
-            ),
+            localized("scale {object} to {replicas}", object=name, replicas=replicas),
             name,
         )
         patch = {"spec": {"replicas": replicas}}
@@ -198,7 +188,7 @@ class UserActions:
         if by_name(wanted) is None and "." not in wanted:  # custom kinds have their group in the name
             raise ValueError(unknown_resource(wanted))
         name = f"{wanted.partition('.')[0]}/{payload['name']}"
-        flow = self._start_flow(localized("delete {object}", "{object} 삭제", object=name), name)
+        flow = self._start_flow(localized("delete {object}", object=name), name)
 
         async def work() -> ApplyResult:
             client = self._kubectl("kubectl-delete")

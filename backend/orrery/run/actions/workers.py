@@ -45,8 +45,7 @@ class Workers:
     def _check_present(self, name: str) -> None:
         if all(worker.name != name for worker in self._cluster.present_workers):
             raise ValueError(localized(
-                "there is no worker '{host}': 'kubectl get nodes' lists the node names",
-                "{host} 워커가 없습니다. 'kubectl get nodes'로 이름을 확인하세요.", host=name[:253],
+                "there is no worker '{host}': 'kubectl get nodes' lists the node names", host=name[:253],
             ))
 
     def _start_flow(self, verb: str, name: str) -> int:

@@ -19,16 +19,11 @@ from orrery.run.diagnosis.causes.sentences import with_causes
 from orrery.run.diagnosis.faults.control_plane import API_SERVER, KUBELET
 from orrery.run.simulation import CLIENT, Simulation
 
-NO_PREVIOUS = localized(
-    "There is no previous container because this one has not restarted.",
-    "이전 컨테이너가 없습니다. 컨테이너가 재시작된 뒤에만 볼 수 있습니다.",
-)
-NOT_STARTED = localized("The container has not started yet.", "컨테이너가 아직 시작되지 않았습니다.")
-_NO_API = localized("kubectl gets no response from the API server", "kubectl이 API 서버의 응답을 받지 못합니다")
-_UNTRUSTED = localized(
-    "kubectl does not accept the API server's certificate.", "kubectl이 API 서버의 인증서를 신뢰하지 않습니다."
-)
-_REFUSED = localized("The kubelet refuses the API server's request.", "kubelet이 API 서버의 요청을 거부합니다.")
+NO_PREVIOUS = localized("There is no previous container because this one has not restarted.")
+NOT_STARTED = localized("The container has not started yet.")
+_NO_API = localized("kubectl gets no response from the API server")
+_UNTRUSTED = localized("kubectl does not accept the API server's certificate.")
+_REFUSED = localized("The kubelet refuses the API server's request.")
 
 
 class NoLog(Exception):
@@ -93,10 +88,7 @@ class LogPath:
         causes = self._faults.of_process(node, KUBELET) or link
         lacks_tunnel = egress and egress.socket and not self._listens(host, socket_port(egress.socket))
         if causes or lacks_tunnel or not isinstance(kubelet, Kubelet) or not self._listens(node, PORT):
-            statement = localized(
-                "The API server cannot reach the kubelet on {node}", "API 서버가 {node}의 kubelet에 연결하지 못합니다",
-                node=node,
-            )
+            statement = localized("The API server cannot reach the kubelet on {node}", node=node)
             raise self._failure(statement, causes)
         return kubelet
 

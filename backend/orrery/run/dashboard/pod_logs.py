@@ -25,12 +25,10 @@ MOST_LINES = 500
 MOST_CHARACTERS = 2_000  # of a line
 MOST_FOLLOWED = 5  # real kubectl refuses to follow more logs at once
 
-_NO_PODS = localized("No Pod matches its selector.", "셀렉터와 일치하는 Pod가 없습니다.")
-_NO_NODE = localized("The Pod has not been scheduled to a node yet.", "Pod가 아직 노드에 스케줄링되지 않았습니다.")
-_NO_CONTAINER = localized("The Pod has no container with this name.", "Pod에 이 이름의 컨테이너가 없습니다.")
-_NOT_KEPT = localized(
-    "The node no longer has the logs from that time.", "그 시점의 로그는 더 이상 노드에 남아 있지 않습니다."
-)
+_NO_PODS = localized("No Pod matches its selector.")
+_NO_NODE = localized("The Pod has not been scheduled to a node yet.")
+_NO_CONTAINER = localized("The Pod has no container with this name.")
+_NOT_KEPT = localized("The node no longer has the logs from that time.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,10 +97,7 @@ class PodLogReader:
     def _stored(self, resource: Resource, name: str) -> Document:
         past = self._inventory.history.past(resource, self._query.namespace, name)
         if past is None or (version := past.at(self._at_ns)) is None:
-            reason = localized(
-                "The {kind} does not exist, so there are no logs to read.",
-                "{kind} 오브젝트가 없어 로그를 읽을 수 없습니다.", kind=resource.kind,
-            )
+            reason = localized("The {kind} does not exist, so there are no logs to read.", kind=resource.kind)
             raise NoLog(reason, StatusError.not_found(resource, name).message)
         return self._inventory.document(past, version)
 

@@ -15,15 +15,13 @@ from orrery.kernel import TraceEvent, localized
 
 ADDON_TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
     NameAnswered: lambda e: f"{e.name} → {e.records[0] if e.records else e.code}",
-    DashboardStarted: lambda e: localized("serves pages on port {port}", "{port} 포트에서 페이지 제공", port=e.port),
-    DashboardPageServed: lambda e: localized("served the page {path}", "{path} 페이지 제공", path=e.path),
+    DashboardStarted: lambda e: localized("serves pages on port {port}", port=e.port),
+    DashboardPageServed: lambda e: localized("served the page {path}", path=e.path),
     TargetsChanged: lambda e: localized(
-        "{up} of {count} targets are up", "수집 대상 {count}개 중 {up}개 정상", count=len(e.targets),
-        up=sum(not error for _, _, error in e.targets),
+        "{up} of {count} targets are up", count=len(e.targets), up=sum(not error for _, _, error in e.targets),
     ),
-    AlertsChanged: lambda e: localized("active alerts: {count}", "활성 알림 {count}개", count=len(e.alerts)),
+    AlertsChanged: lambda e: localized("active alerts: {count}", count=len(e.alerts)),
     AlertsNotified: lambda e: localized(
-        "notified {receiver}: {alerts} {status}", "{receiver}에 알림: {alerts} {status}", receiver=e.receiver,
-        alerts=", ".join(e.names), status=e.status,
+        "notified {receiver}: {alerts} {status}", receiver=e.receiver, alerts=", ".join(e.names), status=e.status,
     ),
 }

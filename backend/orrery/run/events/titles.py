@@ -43,6 +43,7 @@ from orrery.kernel import (
     ProcessStarted,
     TraceEvent,
     localized,
+    localized_as,
 )
 from orrery.kernel.process import EXITED
 from orrery.node.events import (
@@ -93,19 +94,19 @@ PodEvent = PodWorkerChanged | SandboxChanged | ContainerChanged | ProbeResult
 _WORDS: dict[str, str] = {
     word: word
     for word in (
-        localized("taken", "처리 시작"),
-        localized("done", "처리 완료"),
-        localized("failed", "처리 실패"),
-        localized("ready", "준비됨"),
-        localized("stopped", "정지됨"),
+        localized("taken"),
+        localized_as("title of an event", "done"),
+        localized("failed"),
+        localized("ready"),
+        localized_as("title of an event", "stopped"),
         CREATED,
-        localized("running", "실행 중"),
+        localized("running"),
         EXITED,
-        localized("removed", "제거됨"),
-        localized("staged", "노드에 마운트됨"),
-        localized("published", "Pod에 마운트됨"),
-        localized("unpublished", "Pod에서 마운트 해제됨"),
-        localized("unstaged", "노드에서 마운트 해제됨"),
+        localized("removed"),
+        localized("staged"),
+        localized("published"),
+        localized("unpublished"),
+        localized("unstaged"),
     )
 }
 
@@ -121,26 +122,14 @@ def pod_state(event: PodEvent) -> str:
     if isinstance(event, PodWorkerChanged):
         return event.state
     if isinstance(event, SandboxChanged):
-        return localized("sandbox {state}", "샌드박스 {state}", state=_word(event.state))
+        return localized("sandbox {state}", state=_word(event.state))
     if isinstance(event, ProbeResult):
         if event.success:
-            return localized(
-                "{container}: {probe} probe succeeds",
-                "{container}: {probe} 프로브 성공",
-                container=event.container, probe=event.probe,
-            )
-        return localized(
-            "{container}: {probe} probe fails",
-            "{container}: {probe} 프로브 실패",
-            container=event.container, probe=event.probe,
-        )
+            return localized("{container}: {probe} probe succeeds", container=event.container, probe=event.probe)
+        return localized("{container}: {probe} probe fails", container=event.container, probe=event.probe)
     state = _word(event.state)
     if event.reason:
-        return localized(
-            "{container} {state} ({reason})",
-            "{container} {state}({reason})",
-            container=event.container, state=state, reason=event.reason,
-        )
+        return localized("{container} {state} ({reason})", container=event.container, state=state, reason=event.reason)
     return localized("{container} {state}", container=event.container, state=state)
 
 
@@ -166,39 +155,34 @@ def _request(event: RequestReceived | RequestAuthorized | RequestAudited) -> str
 
 def _received(event: RequestReceived) -> str:
     if not event.user:
-        return localized(
-            "receives {request} without authentication", "인증되지 않은 요청 접수: {request}", request=_request(event),
-        )
-    return localized(
-        "receives {request} from {user}", "{user}의 요청 접수: {request}", request=_request(event), user=event.user,
-    )
+        return localized("receives {request} without authentication", request=_request(event))
+    return localized("receives {request} from {user}", request=_request(event), user=event.user)
 
 
 def _authorized(event: RequestAuthorized) -> str:
     denied = [f"{v.stage}: {v.reason}" for v in event.stages if v.verdict == "deny"]
     return f"{event.user}: {denied[0]}" if denied else localized(
-        "{user} may {request}", "{user}에게 허용: {request}", user=event.user, request=_request(event),
+        "{user} may {request}", user=event.user, request=_request(event),
     )
 
 
 def _leadership(event: LeadershipChanged) -> str:
     return (
-        localized("holds {lease}", "{lease} Lease 획득", lease=event.lease)
+        localized("holds {lease}", lease=event.lease)
         if event.leads
-        else localized("loses {lease}", "{lease} Lease 상실", lease=event.lease)
+        else localized("loses {lease}", lease=event.lease)
     )
 
 
 def _backend(event: BackendChanged) -> str:
     if event.up:
-        return localized("{backend} is up", "{backend} 정상, 연결에 포함", backend=event.backend)
-    return localized("{backend} is down", "{backend} 응답 없음, 연결에서 제외", backend=event.backend)
+        return localized("{backend} is up", backend=event.backend)
+    return localized("{backend} is down", backend=event.backend)
 
 
 def _reconciled(event: Reconciled) -> str:
     return localized(
         "{key}: {observed}; {difference}; {actions}",
-        "{key}: {observed}, {difference} → {actions}",
         key=event.key, observed=event.observed, difference=event.difference, actions=some(event.actions),
     )
 
@@ -207,12 +191,8 @@ def _waiting(event: WaitReported) -> str:
     """Leaves the reason out, because an exercise may have locked it."""
     parts = {"controller": event.controller, "kind": event.about.kind, "name": event.about.name}
     if event.reason is None:
-        return localized(
-            "{controller}: no longer waits for {kind} {name}", "{controller}: {kind} {name} 대기 끝남", **parts
-        )
-    return localized(
-        "{controller}: gives a reason for {kind} {name}", "{controller}: {kind} {name}의 이유 보고", **parts
-    )
+        return localized("{controller}: no longer waits for {kind} {name}", **parts)
+    return localized("{controller}: gives a reason for {kind} {name}", **parts)
 
 
 def _decided(event: SchedulingDecision) -> str:
@@ -223,48 +203,31 @@ def _phase(event: BindingPhase) -> str:
     plugin = event.plugin or ", ".join(plugin for plugin, _ in event.plugins)
     reasons = f" ({', '.join(event.reasons)})" if event.reasons else ""
     facts = {"pod": event.pod, "node": event.node, "point": event.point,
-             "verdict": f"{event.code.lower()}{reasons}" if event.code else localized("begins", "시작")}
+             "verdict": f"{event.code.lower()}{reasons}" if event.code else localized("begins")}
     if plugin:
-        return localized(
-            "{pod} → {node}: {point} of {plugin}: {verdict}",
-            "{pod} → {node}: {plugin}의 {point}: {verdict}",
-            plugin=plugin, **facts,
-        )
+        return localized("{pod} → {node}: {point} of {plugin}: {verdict}", plugin=plugin, **facts)
     return localized("{pod} → {node}: {point}: {verdict}", **facts)
 
 
 def _makes_room(event: PreemptionPhase) -> str:
     if event.state == "failed":
-        return localized(
-            "no room for {pod} on {node}: {reason}",
-            "{node}에 {pod}의 자리를 만들지 못함: {reason}",
-            pod=event.pod, node=event.node, reason=event.reason,
-        )
+        return localized("no room for {pod} on {node}: {reason}", pod=event.pod, node=event.node, reason=event.reason)
     facts: Parts = {"plugin": event.plugin, "victims": some(event.victims), "node": event.node, "pod": event.pod}
     if event.state == "begun":
-        return localized(
-            "{plugin} evicts {victims} from {node} for {pod}",
-            "{plugin}: {pod}의 자리를 만들려고 {node}에서 {victims} 축출 중",
-            **facts,
-        )
-    return localized(
-        "{plugin} has evicted {victims} from {node} for {pod}",
-        "{plugin}: {pod}의 자리를 만들려고 {node}에서 {victims} 축출함",
-        **facts,
-    )
+        return localized("{plugin} evicts {victims} from {node} for {pod}", **facts)
+    return localized("{plugin} has evicted {victims} from {node} for {pod}", **facts)
 
 
 def _bound(event: BindingEnded) -> str:
     if event.error:
         return f"{event.pod} → {event.node}: {event.error}"
-    return localized("{pod} → {node}: bound", "{pod} → {node}: 바인딩됨", pod=event.pod, node=event.node)
+    return localized("{pod} → {node}: bound", pod=event.pod, node=event.node)
 
 
 def _queue(event: QueueChanged) -> str:
     active, backoff, unschedulable = event.counts
     return localized(
         "queue: {active} active, {backoff} backing off, {unschedulable} unschedulable",
-        "큐: 활성 {active}, 백오프 {backoff}, 배정 불가 {unschedulable}",
         active=active, backoff=backoff, unschedulable=unschedulable,
     )
 
@@ -272,78 +235,50 @@ def _queue(event: QueueChanged) -> str:
 def _link(event: LinkChanged) -> str:
     ends = {"a": event.a, "b": event.b}
     if event.cut_a_to_b and event.cut_b_to_a:
-        return localized("link {a} – {b} is cut", "{a} – {b} 링크 끊김", **ends)
+        return localized("link {a} – {b} is cut", **ends)
     if event.cut_a_to_b:
-        return localized(
-            "link {a} – {b} is cut one way: nothing reaches {b}",
-            "{a} – {b} 링크가 한 방향만 끊김: {b}에 닿지 않음",
-            **ends,
-        )
+        return localized("link {a} – {b} is cut one way: nothing reaches {b}", **ends)
     if event.cut_b_to_a:
-        return localized(
-            "link {a} – {b} is cut one way: nothing reaches {a}",
-            "{a} – {b} 링크가 한 방향만 끊김: {a}에 닿지 않음",
-            **ends,
-        )
+        return localized("link {a} – {b} is cut one way: nothing reaches {a}", **ends)
     if event.slow_ns or event.drop:
         return localized(
             "link {a} – {b}: {slow:g} ms slower, {loss:.0f} % packet loss",
-            "{a} – {b} 링크: {slow:g} ms 느려짐, 손실 {loss:.0f} %",
             slow=event.slow_ns / MILLISECOND, loss=event.drop * 100, **ends,
         )
-    return localized("link {a} – {b} is working again", "{a} – {b} 링크 정상", **ends)
+    return localized("link {a} – {b} is working again", **ends)
 
 
 def _routed(event: ServiceRouted) -> str:
     if event.chain == DIRECT:
-        return localized(
-            "{destination}: a Pod's address, not translated", "{destination}: Pod 주소이므로 변환 없음",
-            destination=event.destination,
-        )
+        return localized("{destination}: a Pod's address, not translated", destination=event.destination)
     if not event.service:
-        return localized(
-            "{destination}: no Service has this address and port",
-            "{destination}: 이 주소와 포트를 쓰는 Service 없음",
-            destination=event.destination,
-        )
+        return localized("{destination}: no Service has this address and port", destination=event.destination)
     if event.chain == CONNTRACK:
         return f"{event.service} → {event.endpoint or event.destination} ({CONNTRACK})"
     if event.verdict == "DROP" and event.among:
         return localized(
-            "{service}: DROP, {client} is not in loadBalancerSourceRanges",
-            "{service}: DROP, {client}은(는) loadBalancerSourceRanges에 없음",
-            service=event.service, client=event.client,
+            "{service}: DROP, {client} is not in loadBalancerSourceRanges", service=event.service, client=event.client,
         )
     if event.verdict != "DNAT":
-        return localized(
-            "{service}: {verdict}, no endpoint",
-            "{service}: {verdict}, 엔드포인트 없음",
-            service=event.service, verdict=event.verdict,
-        )
+        return localized("{service}: {verdict}, no endpoint", service=event.service, verdict=event.verdict)
     chosen = (
-        localized("session affinity", "세션 어피니티")
+        localized("session affinity")
         if event.kept
-        else localized("one of {count}", "{count}개 중 하나", count=event.among)
+        else localized("one of {count}", count=event.among)
     )
-    return localized(
-        "{service} → {endpoint} ({chosen})",
-        "{service} → {endpoint}({chosen})",
-        service=event.service, endpoint=event.endpoint, chosen=chosen,
-    )
+    return localized("{service} → {endpoint} ({chosen})", service=event.service, endpoint=event.endpoint, chosen=chosen)
 
 
 def _disk(event: DiskChanged) -> str:
     if event.full:
-        return localized("disk full", "디스크가 가득 참")
+        return localized("disk full")
     if event.lies:
-        return localized("disk acknowledges writes without saving them", "디스크가 쓰지 않고 썼다고 함")
+        return localized("disk acknowledges writes without saving them")
     if event.tears:
-        return localized("disk writes may be torn on power loss", "전원이 꺼지면 디스크에 일부만 기록됨")
+        return localized("disk writes may be torn on power loss")
     if event.slow_ns:
-        return localized("disk slower by {slow:g} ms", "디스크가 {slow:g} ms 느려짐", slow=event.slow_ns / MILLISECOND)
-    return localized("disk damaged", "디스크가 손상됨") if event.damaged else localized(
-        "disk is healthy", "디스크 정상",
-    )
+        return localized("disk slower by {slow:g} ms", slow=event.slow_ns / MILLISECOND)
+    return localized("disk damaged") if event.damaged else localized("disk is healthy")
 
 
 TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
@@ -351,84 +286,63 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
     FlowStarted: lambda e: e.title,
     LogLine: lambda e: e.text,
     SettingsIgnored: lambda e: ignored_line(e.program, e.names or ["-"]),
-    InputTaken: lambda e: localized("input: {kind}", "외부 입력: {kind}", kind=e.kind),
-    MessageDelayed: lambda e: localized("delayed: {reason}", "지연: {reason}", reason=e.reason),
-    MessageDropped: lambda e: localized("dropped: {reason}", "유실: {reason}", reason=e.reason),
-    ProcessStarted: lambda e: localized("starts", "시작됨"),
-    ProcessExited: lambda e: localized("exits: {reason}", "종료됨: {reason}", reason=e.reason),
-    ProcessHung: lambda e: localized("hangs", "응답 없음"),
-    ProcessResumed: lambda e: localized("resumes", "다시 응답함"),
-    HostDeleted: lambda e: localized("is deleted", "삭제됨"),
-    HostCrashed: lambda e: localized("loses power", "전원이 꺼짐"),
-    HostStarted: lambda e: localized("boots", "부팅됨"),
+    InputTaken: lambda e: localized("input: {kind}", kind=e.kind),
+    MessageDelayed: lambda e: localized("delayed: {reason}", reason=e.reason),
+    MessageDropped: lambda e: localized("dropped: {reason}", reason=e.reason),
+    ProcessStarted: lambda e: localized_as("title of an event", "starts"),
+    ProcessExited: lambda e: localized("exits: {reason}", reason=e.reason),
+    ProcessHung: lambda e: localized("hangs"),
+    ProcessResumed: lambda e: localized("resumes"),
+    HostDeleted: lambda e: localized("is deleted"),
+    HostCrashed: lambda e: localized("loses power"),
+    HostStarted: lambda e: localized("boots"),
     LinkChanged: _link,
     DiskChanged: _disk,
-    DiskDamaged: lambda e: localized("a bit flips in {path}", "{path}의 비트 하나가 뒤집힘", path=e.path),
+    DiskDamaged: lambda e: localized("a bit flips in {path}", path=e.path),
     ClockChanged: lambda e: (
-        localized("clock off by {skew:+g} s", "시계가 {skew:+g}초 어긋남", skew=e.skew_ns / SECOND)
+        localized("clock off by {skew:+g} s", skew=e.skew_ns / SECOND)
         if e.skew_ns
-        else localized("clock is correct again", "시계가 다시 맞음")
+        else localized("clock is correct again")
     ),
     RequestReceived: _received,
-    RequestQueued: lambda e: localized("a request waits for a free seat", "요청이 빈자리를 기다림"),
-    BudgetExceeded: lambda e: localized(
-        "rejected by the run's budget: {what}={limit}", "실행의 한도로 거부됨: {what}={limit}",
-        what=e.what, limit=e.limit,
-    ),
+    RequestQueued: lambda e: localized("a request waits for a free seat"),
+    BudgetExceeded: lambda e: localized("rejected by the run's budget: {what}={limit}", what=e.what, limit=e.limit),
     PriorityLevelChanged: lambda e: localized(
         "priority level {level}: {waiting} waiting, {rejected} rejected",
-        "우선순위 레벨 {level}: 대기 {waiting}개, 거절 {rejected}개",
         level=e.level, waiting=e.waiting, rejected=e.rejected,
     ),
     RequestAuthorized: _authorized,
     RequestAudited: lambda e: localized(
-        "returns {code} for {request} from {user}",
-        "{user}에게 {code} 응답: {request}",
-        code=e.code, request=_request(e), user=e.user,
+        "returns {code} for {request} from {user}", code=e.code, request=_request(e), user=e.user,
     ),
-    CacheSynced: lambda e: localized(
-        "{count} {resource} listed", "{resource} {count}개 목록 조회", count=e.objects, resource=e.resource,
-    ),
+    CacheSynced: lambda e: localized("{count} {resource} listed", count=e.objects, resource=e.resource),
     LeadershipChanged: _leadership,
     BackendChanged: _backend,
     TlsHandshake: lambda e: localized(
-        "TLS with {server}: {outcome}", "{server} TLS 연결: {outcome}", server=e.server, outcome=e.refused or e.version,
-    ) if e.server else localized(
-        "TLS: {outcome}", outcome=e.refused or e.version,
-    ) if not e.client else localized(
-        "TLS: rejects the certificate from {client}: {reason}", "TLS: {client}의 인증서 거부: {reason}",
-        client=e.client, reason=e.refused,
-    ) if e.refused else localized(
-        "TLS: accepts the certificate from {client}", "TLS: {client}의 인증서 확인", client=e.client,
-    ),
-    AccessRefused: lambda e: localized(
-        "{user} needs {rule}", "{user}에게 필요한 규칙: {rule}", user=e.user, rule=e.rule,
-    ),
+        "TLS with {server}: {outcome}", server=e.server, outcome=e.refused or e.version,
+    ) if e.server else localized("TLS: {outcome}", outcome=e.refused or e.version) if not e.client else localized(
+        "TLS: rejects the certificate from {client}: {reason}", client=e.client, reason=e.refused,
+    ) if e.refused else localized("TLS: accepts the certificate from {client}", client=e.client),
+    AccessRefused: lambda e: localized("{user} needs {rule}", user=e.user, rule=e.rule),
     WatchChanged: lambda e: watch_title(e.open, e.resource, e.user),
     WatchCacheChanged: lambda e: localized(
-        "watch cache holds {count} {resource}",
-        "watch 캐시: {resource} {count}개",
-        count=e.objects, resource=e.resource,
+        "watch cache holds {count} {resource}", count=e.objects, resource=e.resource,
     ),
     WorkChanged: lambda e: localized(
         "{controller}: {key} {change}", controller=e.controller, key=e.key, change=_word(e.change)
     ),
     Reconciled: _reconciled,
     WaitReported: _waiting,
-    LoopStarted: lambda e: localized("started the {name} loop", "{name} 루프 시작됨", name=e.controller),
+    LoopStarted: lambda e: localized("started the {name} loop", name=e.controller),
     ZonesChanged: lambda e: localized(
-        "{normal} of {count} zones are normal", "존 {count}개 중 {normal}개 정상", count=len(e.zones),
+        "{normal} of {count} zones are normal", count=len(e.zones),
         normal=sum(state == "Normal" for _, _, _, state, _ in e.zones),
     ),
     **ADDON_TITLES,
     **CLOUD_TITLES,
-    SchedulerStarted: lambda e: localized(
-        "schedules Pods with profile {profile}", "{profile} 프로필의 Pod를 스케줄링", profile=e.profile,
-    ),
+    SchedulerStarted: lambda e: localized("schedules Pods with profile {profile}", profile=e.profile),
     SchedulingDecision: _decided,
-    BindingRequested: lambda e: localized(
-        "asks to bind {pod} to {node}", "{pod}(을/를) {node}에 바인딩 요청", pod=e.pod, node=e.node,
-    ),
+    BindingRequested: lambda e: localized("asks to bind {pod} to {node}", pod=e.pod, node=e.node),
     BindingPhase: _phase,
     PreemptionPhase: _makes_room,
     BindingEnded: _bound,
@@ -437,34 +351,28 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
     SandboxChanged: _of_pod,
     ContainerChanged: _of_pod,
     ContainersMeasured: lambda e: localized(
-        "{pod} uses cpu {cpu}m, memory {memory}Mi", "{pod} 사용량: cpu {cpu}m, 메모리 {memory}Mi", pod=e.pod,
+        "{pod} uses cpu {cpu}m, memory {memory}Mi", pod=e.pod,
         cpu=sum(cpu for cpu, _ in e.used.values()), memory=sum(memory for _, memory in e.used.values()) or "<1",
     ),
-    KubeletAnswered: lambda e: localized("{path} (lines: {lines})", "{path}: {lines}줄", path=e.path, lines=e.lines),
-    ClientCertificateLoaded: lambda e: localized("uses the certificate of {user}", "{user} 인증서 사용", user=e.user),
+    KubeletAnswered: lambda e: localized("{path} (lines: {lines})", path=e.path, lines=e.lines),
+    ClientCertificateLoaded: lambda e: localized("uses the certificate of {user}", user=e.user),
     **dict.fromkeys((DevicesChanged, DraDevicesChanged), lambda e: localized(
-        "{healthy} of {count} devices are healthy", "장치 {count}개 중 {healthy}개 정상", count=len(e.devices),
+        "{healthy} of {count} devices are healthy", count=len(e.devices),
         healthy=sum(bool(healthy) for _, _, healthy, _ in e.devices),
     )),
-    RequestEnded: lambda e: localized(
-        "request to {server}: {outcome}", "{server} 요청: {outcome}", server=e.server, outcome=e.outcome
-    ),
+    RequestEnded: lambda e: localized("request to {server}: {outcome}", server=e.server, outcome=e.outcome),
     VolumeChanged: lambda e: localized("{pod}: {volume} {state}", pod=e.pod, volume=e.volume, state=_word(e.state)),
     NetworkPluginCalled: lambda e: f"CNI {e.command} {e.pod}",
     ImagePulled: lambda e: localized(
-        "{image} pulled in {seconds:.1f} s",
-        "{image} 받음({seconds:.1f}초)",
-        image=e.image, seconds=e.duration_ns / SECOND,
+        "{image} pulled in {seconds:.1f} s", image=e.image, seconds=e.duration_ns / SECOND,
     ),
     ProbeResult: _of_pod,
     ProgramFaultChanged: lambda e: (
-        localized("{pod}: {fault} begins", "{pod}: {fault} 시작") if e.is_present
-        else localized("{pod}: {fault} ends", "{pod}: {fault} 종료")
+        localized("{pod}: {fault} begins") if e.is_present
+        else localized("{pod}: {fault} ends")
     ).filled({"pod": e.pod, "fault": e.fault}),
     ServiceRouted: _routed,
     PolicyDecided: lambda e: explained(e.direction, e.pod, e.policy, e.rule, e.missed),
-    ProxyRulesDeleted: lambda e: localized("rules for {family} deleted", "{family} 규칙 삭제", family=e.family),
-    ProxyRulesChanged: lambda e: localized(
-        "rules for {services}", "{services} 규칙 갱신", services=some([*e.services]),
-    ),
+    ProxyRulesDeleted: lambda e: localized("rules for {family} deleted", family=e.family),
+    ProxyRulesChanged: lambda e: localized("rules for {services}", services=some([*e.services])),
 }

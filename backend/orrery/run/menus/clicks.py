@@ -59,10 +59,7 @@ class Click(MenuCommand):
         elif action.effect in ("command", "report"):
             command = view.run.terminal.run_once(command.line, language=request.language, origin=origin)
         else:
-            raise ValueError(localized(
-                "this action is interactive: type {line} in a terminal",
-                "대화형 작업입니다. 터미널에 다음을 입력하세요: {line}", line=command.line,
-            ))
+            raise ValueError(localized("this action is interactive: type {line} in a terminal", line=command.line))
         super().__init__(view.run, command, origin)
         self.action = action
 

@@ -32,10 +32,10 @@ from orrery.scheduler.events import SchedulingDecision
 ENTRIES_KEPT = 4_000
 ROLES = (API, ETCD, SCHEDULER, *MANAGERS, "kubelet", "kube-proxy", *PROCESSES)
 RUNTIME_LABELS = {
-    "RunPodSandbox": localized("create sandbox", "샌드박스 생성"),
-    "PullImage": localized("pull image", "이미지 받기"),
-    "StartContainer": localized("start container", "컨테이너 시작"),
-    "StopContainer": localized("stop container", "컨테이너 중지"),
+    "RunPodSandbox": localized("create sandbox"),
+    "PullImage": localized("pull image"),
+    "StartContainer": localized("start container"),
+    "StopContainer": localized("stop container"),
 }
 PROCESS_EVENTS: tuple[type[TraceEvent], ...] = (ProcessStarted, ProcessExited, ProcessHung, ProcessResumed)
 
@@ -97,11 +97,11 @@ class Outlines:
     def _add_vote(self, event: MessageSent, vote: VoteRequest | VoteResponse) -> None:
         is_answer = isinstance(vote, VoteResponse)
         if isinstance(vote, VoteResponse):
-            label = localized("yes", "찬성") if vote.granted else localized("no", "반대")
+            label = localized("yes") if vote.granted else localized("no")
         elif "PreVote" in event.kind:
-            label = localized("would you vote for me?", "사전 투표 요청")
+            label = localized("would you vote for me?")
         else:
-            label = localized("vote for me in term {term}", "term {term} 투표 요청", term=vote.term)
+            label = localized("vote for me in term {term}", term=vote.term)
         shown_ns = event.time_ns if is_answer else event.time_ns + SPAN_NS  # after the timeout that has caused it
         target = event.target if "/" in event.target else f"{event.target}/{ETCD}"  # a dead member is only a host
         self._entries.append(
@@ -110,25 +110,25 @@ class Outlines:
 
     def _decided(self, event: SchedulingDecision) -> None:
         fits = event.selected is not None
-        label = localized("select node", "노드 선택") if fits else NO_NODE_FITS
+        label = localized("select node") if fits else NO_NODE_FITS
         self._note(event, SCHEDULER, label, self._shown_ns(event.id, event.time_ns), failed=not fits)
 
     def _raft_changed(self, event: RaftStateChanged) -> None:
         if event.role == "pre-candidate":
-            self._note(event, event.source, localized("election timeout", "선거 타임아웃"), event.time_ns)
+            self._note(event, event.source, localized("election timeout"), event.time_ns)
         elif event.role == "leader":
-            label = localized("leader of term {term}", "term {term}의 리더", term=event.term)
+            label = localized("leader of term {term}", term=event.term)
             self._note(event, event.source, label, event.time_ns)
 
     def _container_changed(self, event: ContainerChanged) -> None:
         if event.state == "exited" and (event.reason == "OOMKilled" or event.error_line):
-            label = localized("container exits: {reason}", "컨테이너 종료: {reason}", reason=event.reason)
+            label = localized("container exits: {reason}", reason=event.reason)
             self._note(event, event.source, label, event.time_ns, failed=True)
 
     def _process_changed(self, event: TraceEvent) -> None:
         if event.source.partition("/")[2] in ROLES:
             failed = isinstance(event, ProcessExited | ProcessHung)
-            label = localized("goes down", "중단됨") if isinstance(event, ProcessExited) else TITLES[type(event)](event)
+            label = localized("goes down") if isinstance(event, ProcessExited) else TITLES[type(event)](event)
             self._note(event, event.source, label, event.time_ns, failed=failed)
 
     def _note(self, event: TraceEvent, who: str, label: str, shown_ns: int, *, failed: bool = False) -> None:
@@ -148,10 +148,10 @@ def _label(hop: Hop, event: MessageSent) -> str:
     if hop.protocol != "watch" or not hop.key.target.endswith((SCHEDULER, "kubelet")):
         return hop.key.label
     if hop.key.target == SCHEDULER:
-        return localized("watch: Pod without a node", "watch: 노드 없는 Pod")
+        return localized("watch: Pod without a node")
     if event.kind.startswith("ADDED"):
-        return localized("watch: Pod assigned", "watch: 배정된 Pod")
-    return localized("watch: Pod terminating", "watch: 종료할 Pod")
+        return localized("watch: Pod assigned")
+    return localized("watch: Pod terminating")
 
 
 def _essential(entries: list[_Entry]) -> list[_Entry]:

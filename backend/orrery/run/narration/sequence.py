@@ -189,6 +189,6 @@ def _local_step(event: TraceEvent, cause: int) -> SequenceStep:
 def _held(step: SequenceStep, until_ns: int | None) -> MessageOutcome:
     return MessageOutcome(
         message=step.message, t_ns=step.arrives_ns, state="delayed", where="target",
-        reason=localize(localized("the receiver is hung", "받는 프로세스가 응답하지 않음")),
+        reason=localize(localized("the receiver is hung")),
         arrives_ns=until_ns,
     )

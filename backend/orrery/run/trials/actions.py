@@ -21,7 +21,7 @@ from orrery.terminal.kubectl.kinds import served_kind
 
 DRAINS_WITHIN_NS = 10 * MINUTE
 RESTARTED = "kubectl.kubernetes.io/restartedAt"
-_UPGRADE = localized("upgrade all nodes", "모든 노드 업그레이드")
+_UPGRADE = localized("upgrade all nodes")
 
 
 def key_with_kind(obj: Object) -> str:
@@ -97,7 +97,7 @@ class TrialActions:
         async def drain(api: ApiClient) -> None:
             self.staying |= await nodes.drain(api, node, patience_ns)
 
-        return self._start(localized("drain {node}", "{node} 드레인", node=node), node, drain)
+        return self._start(localized("drain {node}", node=node), node, drain)
 
     def _start(self, title: str, subject: str, work: Callable[[ApiClient], Awaitable[None]]) -> int:
         async def run() -> None:
@@ -128,7 +128,7 @@ class TrialActions:
                         self.refused[key_with_kind(each)] = error.message
 
         count = len(payload["created"]) + len(payload["patches"]) + len(payload["nodes_like"])
-        return self._start(localized("apply {count} objects", "오브젝트 {count}개 적용", count=count), "objects", work)
+        return self._start(localized("apply {count} objects", count=count), "objects", work)
 
     def _failure(self, payload: Mapping[str, Any]) -> int:
         kind, name, targets = payload["kind"], payload["name"], payload["targets"]
@@ -168,7 +168,7 @@ class TrialActions:
         if kind == "upgrade":
             return self._start(_UPGRADE, "nodes", upgrade)
         short = name.rpartition("/")[2]
-        return self._start(localized("roll out {name}", "{name} 롤아웃", name=short), short, roll_out)
+        return self._start(localized("roll out {name}", name=short), short, roll_out)
 
 
 def _unlucky(workload: Object) -> Object:

@@ -16,7 +16,7 @@ from orrery.kernel import localized
 
 log = logging.getLogger("orrery.run")
 LOOK_S = 0.25  # between two looks for the parent
-COPY_LOST = localized("the copy of the cluster has failed", "클러스터 복사본이 실패했습니다")
+COPY_LOST = localized("the copy of the cluster has failed")
 
 
 class CopyLost(RuntimeError):

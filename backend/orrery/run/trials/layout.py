@@ -180,15 +180,14 @@ def _problem(
         problem = why_not_ready(unready[0], pods)
         if line := _last_words(evidence.cluster, unready[0]):
             problem = localized(
-                "{problem}; its simulated program last logged: {line}",
-                "{problem}. 시뮬레이션한 프로그램의 마지막 로그: {line}", problem=problem, line=line[:300],
+                "{problem}; its simulated program last logged: {line}", problem=problem, line=line[:300],
             )
         return problem, in_template(owner, found) if found else None
     if len(own) >= wanted:
         return "", None
     if warning := pods.warnings.get(key):
         return warning, of_refusal(evidence, owner, warning)
-    return localized("its Pods were not created", "Pod가 만들어지지 않았습니다"), None
+    return localized("its Pods were not created"), None
 
 
 def _failing_containers(pod: Object) -> Iterator[str]:
@@ -218,24 +217,20 @@ def why_not_ready(pod: WorkloadPod, pods: WorkloadPods) -> str:
     if not pod.node:
         unplaced = str(dig(find_condition(document, "PodScheduled"), "message", default=""))
         return re.split(r"\. (?:no new claims|preemption:)", unplaced)[0] or localized(
-            "no scheduler has placed its Pod", "어떤 스케줄러도 Pod를 배치하지 않았습니다"
+            "no scheduler has placed its Pod"
         )
     if {"conditionType": WAS_READY} in dig(document, "spec", "readinessGates", default=()):
-        return localized("the dump shows one of its Pods as not ready", "덤프에서 Pod가 준비되지 않은 상태입니다")
+        return localized("the dump shows one of its Pods as not ready")
     for group in ("initContainerStatuses", "containerStatuses"):
         for status in (each for each in dig(document, "status", group, default=()) if not each.get("ready")):
             if (ended := dig(status, "lastState", "terminated") or dig(status, "state", "terminated")) is not None:
                 return localized(
                     "container {name} keeps exiting ({reason}, exit code {code})",
-                    "{name} 컨테이너가 계속 종료됩니다({reason}, 종료 코드 {code})",
                     name=status["name"], reason=str(ended.get("reason")), code=ended.get("exitCode", 0),
                 )
             if group == "initContainerStatuses" and "running" in status.get("state", {}) and not status.get("started"):
                 break
             if group == "initContainerStatuses" and "running" in status.get("state", {}):
-                return localized(
-                    "init container {name} does not finish", "초기화 컨테이너 {name}(이/가) 끝나지 않습니다",
-                    name=status["name"]
-                )
+                return localized("init container {name} does not finish", name=status["name"])
     warning = pods.warnings.get(key_with_kind(document), "").strip().partition("\n")[0]
-    return warning[:300] or localized("its Pod does not become ready", "Pod가 준비 상태가 되지 않습니다")
+    return warning[:300] or localized("its Pod does not become ready")

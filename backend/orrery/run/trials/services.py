@@ -188,36 +188,22 @@ def _problem(reach: ServiceReach, key: str, *, has_pods: bool) -> str:
     """Explains why requests to a Service fail before any failure is tried. Returns "" if they succeed."""
     service, asked = reach.services[key], reach.asked_of(key)
     if not has_pods:
-        return localized("no Pod in the input matches its selector", "입력에 셀렉터와 맞는 Pod가 없습니다")
+        return localized("no Pod in the input matches its selector")
     if missing := next(filter(reach.is_missing, service.called), ""):
-        return localized(
-            "its program calls the Service {name}, which is not in the input",
-            "이미지가 호출하는 {name} Service가 입력에 없습니다", name=missing,
-        )
+        return localized("its program calls the Service {name}, which is not in the input", name=missing)
     if service.cluster_ip and asked and not any(need.member or service.port_for(need) for need in asked):
-        return localized(
-            "its clients use port {port}, which it does not expose",
-            "클라이언트가 요청하는 {port} 포트가 Service에 없습니다", port=asked[0].port,
-        )
+        return localized("its clients use port {port}, which it does not expose", port=asked[0].port)
     if service.used and service.lacks(member := reach.only_member(key)):
-        return localized(
-            "its clients ask for {pod}, which is not one of its ready Pods",
-            "클라이언트가 찾는 {pod}(은/는) 이 Service의 준비된 Pod가 아닙니다", pod=member,
-        )
+        return localized("its clients ask for {pod}, which is not one of its ready Pods", pod=member)
     silent = [endpoint for endpoint, servers in serving(reach, key) if servers is None]
     if silent and all(service.server_of(each).may_answer for each in silent):
         return localized(
-            "NetworkPolicies keep its clients from reaching some of its Pods, such as {pod}",
-            "NetworkPolicy 때문에 클라이언트가 {pod} 등 일부 Pod에 연결하지 못합니다", pod=silent[0].pod,
+            "NetworkPolicies keep its clients from reaching some of its Pods, such as {pod}", pod=silent[0].pod,
         )
     if any(each.target(service.port) is None for each in silent):
         return localized(
             "some of its Pods lack one of its named ports, and the check cannot judge each port separately",
-            "일부 Pod에 이름으로 지정한 포트가 없는데, 포트별로 따로 판단할 수는 없습니다",
         )
     if silent or not _routed(service):
-        return localized(
-            "its Pods do not listen on its targetPort in the simulation",
-            "시뮬레이션에서는 Pod가 targetPort에서 연결을 받지 않습니다",
-        )
+        return localized("its Pods do not listen on its targetPort in the simulation")
     return ""

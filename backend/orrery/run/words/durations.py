@@ -2,5 +2,5 @@
 
 from orrery.kernel import localized
 
-SECONDS = localized("{count} s", "{count}초")
-MINUTES = localized("{count} min", "{count}분")
+SECONDS = localized("{count} s")
+MINUTES = localized("{count} min")

@@ -5,13 +5,13 @@ import re
 from orrery.kernel import LocalizedText, in_korean, localized
 from orrery.machinery.resources import by_name
 
-YOU = localized("You", "사용자")
-CLUSTER = localized("The cluster", "클러스터")
-API_SERVER = localized("API server", "API 서버")
-SCHEDULER = localized("Scheduler", "스케줄러")
-NODE_CONTROLLER = localized("Node controller", "노드 컨트롤러")
-TAINT_EVICTION = localized("Taint eviction controller", "테인트 축출 컨트롤러")
-DELETED = localized("deleted {what}", "{what}(을/를) 삭제했습니다", what="")
+YOU = localized("You")
+CLUSTER = localized("The cluster")
+API_SERVER = localized("API server")
+SCHEDULER = localized("Scheduler")
+NODE_CONTROLLER = localized("Node controller")
+TAINT_EVICTION = localized("Taint eviction controller")
+DELETED = localized("deleted {what}", what="")
 
 LONGEST = 48
 _NAME_FIRST = re.compile(r"[a-z]+[-/\d]")
@@ -19,21 +19,21 @@ _HASH = re.compile(r"-[a-z0-9]{8,10}(-[a-z0-9]{5})$")
 _ROLES = {
     "kube-apiserver": API_SERVER,
     "kube-scheduler": SCHEDULER,
-    "kube-controller-manager": localized("Controller manager", "컨트롤러 매니저"),
-    "cloud-controller-manager": localized("Cloud controller manager", "클라우드 컨트롤러 매니저"),
-    "load-balancer": localized("Load balancer", "로드 밸런서"),
+    "kube-controller-manager": localized("Controller manager"),
+    "cloud-controller-manager": localized("Cloud controller manager"),
+    "load-balancer": localized("Load balancer"),
 }
 _CONTROLLERS = {
     "node-lifecycle": NODE_CONTROLLER,
     "taint-eviction": TAINT_EVICTION,
-    "horizontal-pod-autoscaler": localized("Pod autoscaler", "Pod 오토스케일러"),
-    "ttl-after-finished": localized("TTL controller", "TTL 컨트롤러"),
-    "garbage-collector": localized("Garbage collector", "가비지 컬렉터"),
-    "pod-garbage-collector": localized("Pod garbage collector", "Pod 가비지 컬렉터"),
-    "persistentvolume-binder": localized("Volume binder", "볼륨 바인더"),
-    "attachdetach": localized("Attach/detach controller", "볼륨 연결 컨트롤러"),
-    "disruption": localized("Disruption controller", "Disruption 컨트롤러"),
-    "csi-provisioner": localized("CSI provisioner", "CSI 프로비저너"),
+    "horizontal-pod-autoscaler": localized("Pod autoscaler"),
+    "ttl-after-finished": localized("TTL controller"),
+    "garbage-collector": localized("Garbage collector"),
+    "pod-garbage-collector": localized("Pod garbage collector"),
+    "persistentvolume-binder": localized("Volume binder"),
+    "attachdetach": localized("Attach/detach controller"),
+    "disruption": localized("Disruption controller"),
+    "csi-provisioner": localized("CSI provisioner"),
 }
 
 
@@ -67,12 +67,12 @@ def title_of(kind: str, name: str) -> str:
 
 def said_of(actor: str, text: str, end: str = "") -> str:
     """Returns a predicate with its subject."""
-    return localized("{actor} {text}{end}", "{actor}: {text}{end}", actor=actor, text=text, end=end)
+    return localized("{actor} {text}{end}", actor=actor, text=text, end=end)
 
 
 def did(actor: str, text: str) -> str:
     """Returns a clause in which an actor has done something."""
-    return localized("{actor} {text}", "{actor}(이/가) {text}", actor=actor, text=text)
+    return localized("{actor} {text}", actor=actor, text=text)
 
 
 def with_article(actor: str) -> str:
@@ -92,16 +92,16 @@ def role_of(component: str) -> str:
 def component_name(component: str) -> str:
     """A component with its host; a host stays as it is."""
     host, _, name = component.partition("/")
-    return localized("{name} on {host}", "{host}의 {name}", name=name, host=host) if name else host
+    return localized("{name} on {host}", name=name, host=host) if name else host
 
 
 def controller_name(name: str) -> str:
     resource = by_name(name)
     return _CONTROLLERS.get(name) or localized(
-        "{kind} controller", "{kind} 컨트롤러", kind=resource.kind if resource is not None else name
+        "{kind} controller", kind=resource.kind if resource is not None else name
     )
 
 
 def unknown_resource(name: str) -> LocalizedText:
     """Says that no resource has this name."""
-    return localized("there is no resource '{resource}'", "{resource} 리소스는 없습니다.", resource=name)
+    return localized("there is no resource '{resource}'", resource=name)

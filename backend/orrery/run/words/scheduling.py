@@ -8,26 +8,26 @@ from orrery.scheduler.node_verdict import FilterVerdict
 
 _OTHER_TONES: tuple[Tone, ...] = ("pink", "orange")
 _SCORES: dict[str, tuple[str, Tone]] = {
-    "TaintToleration": (localized("taints", "테인트"), "violet"),
-    "NodeResourcesFit": (localized("free resources", "여유 리소스"), "blue"),
-    "NodeResourcesBalancedAllocation": (localized("balance", "균형"), "teal"),
-    "ImageLocality": (localized("image", "이미지"), "green"),
-    "NodeAffinity": (localized("preferred", "선호"), "pink"),
-    "InterPodAffinity": (localized("Pod affinity", "Pod 어피니티"), "orange"),
-    "PodTopologySpread": (localized("spread", "분산"), "orange"),
+    "TaintToleration": (localized("taints"), "violet"),
+    "NodeResourcesFit": (localized("free resources"), "blue"),
+    "NodeResourcesBalancedAllocation": (localized("balance"), "teal"),
+    "ImageLocality": (localized("image"), "green"),
+    "NodeAffinity": (localized("preferred"), "pink"),
+    "InterPodAffinity": (localized("Pod affinity"), "orange"),
+    "PodTopologySpread": (localized("spread"), "orange"),
 }
 # By a part of Kubernetes' own reason; the first that matches.
 _REASONS = {
-    "Insufficient cpu": localized("too little CPU", "CPU 부족"),
-    "Insufficient memory": localized("too little memory", "메모리 부족"),
+    "Insufficient cpu": localized("too little CPU"),
+    "Insufficient memory": localized("too little memory"),
     "were unschedulable": CORDONED,
-    "untolerated taint": localized("taint", "테인트"),
-    "PersistentVolume's node affinity": localized("volume elsewhere", "볼륨이 다른 곳에"),
-    "node affinity/selector": localized("labels don't match", "레이블 불일치"),
-    "existing pods anti-affinity": localized("other Pod's rule", "기존 Pod의 규칙"),
-    "pod anti-affinity": localized("anti-affinity", "안티어피니티"),
-    "pod affinity": localized("affinity", "어피니티"),
-    "topology spread": localized("too uneven", "차이 초과"),
+    "untolerated taint": localized("taint"),
+    "PersistentVolume's node affinity": localized("volume elsewhere"),
+    "node affinity/selector": localized("labels don't match"),
+    "existing pods anti-affinity": localized("other Pod's rule"),
+    "pod anti-affinity": localized("anti-affinity"),
+    "pod affinity": localized("affinity"),
+    "topology spread": localized("too uneven"),
 }
 
 

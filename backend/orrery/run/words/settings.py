@@ -5,7 +5,7 @@ from typing import Any
 
 from orrery.kernel import SECOND, localized
 
-BACK_OFF = localized("back-off", "백오프")  # of a length that no status tells
+BACK_OFF = localized("back-off")  # of a length that no status tells
 
 
 def node_grace(grace_ns: int) -> str:
@@ -17,7 +17,7 @@ def toleration(seconds: int) -> str:
 
 
 def back_off(span_ns: int) -> str:
-    return localized("back-off {seconds:g}s", "백오프 {seconds:g}초", seconds=span_ns / SECOND)
+    return localized("back-off {seconds:g}s", seconds=span_ns / SECOND)
 
 
 def probe(container: Mapping[str, Any], kind: str, *, passes: bool) -> str:

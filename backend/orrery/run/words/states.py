@@ -2,8 +2,8 @@
 
 from orrery.kernel import localized
 
-CREATED = localized("created", "생성됨")
-DELETED = localized("deleted", "삭제됨")
-NO_NODE = localized("no node", "노드 없음")
-NO_NODE_FITS = localized("no node fits", "맞는 노드 없음")
-STORED = localized("stored", "저장됨")
+CREATED = localized("created")
+DELETED = localized("deleted")
+NO_NODE = localized("no node")
+NO_NODE_FITS = localized("no node fits")
+STORED = localized("stored")

@@ -138,10 +138,8 @@ async def _results(live_run: LiveRun, flow: int) -> HttpReply:
         return HttpReply(ApplyReply(flow=flow, results=tuple(answered.result())).model_dump_json().encode())
     message = localized(
         "the cluster has not responded yet: the action is recorded and may still take effect",
-        "클러스터가 아직 응답하지 않았습니다. 작업은 기록되었으며 나중에 반영될 수 있습니다.",
     ) if live_run.is_playing else localized(
         "the clock is paused: the action is recorded and will take effect when the run resumes",
-        "시계가 멈춰 있습니다. 작업은 기록되었으며 다시 재생하면 반영됩니다.",
     )
     reply = ApplyReply(flow=flow, results=(), message=localize(message))
     return HttpReply(reply.model_dump_json().encode(), status=OK if live_run.is_playing else ACCEPTED)

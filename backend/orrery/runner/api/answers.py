@@ -62,7 +62,7 @@ def details(live_run: LiveRun, asked: DetailsRequest) -> HttpReply:
         known.pop(asked.holder, None)
         return HttpReply(b"null")
     if asked.holder not in known:
-        raise ValueError(localized("the run was interrupted: try again", "실행이 중단되었습니다. 다시 시도하세요."))
+        raise ValueError(localized("the run was interrupted: try again"))
     collector, work = known[asked.holder]
     collector.full.update(asked.full)
     found, size, last, missing = [], 0, None, 0

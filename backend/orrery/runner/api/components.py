@@ -100,6 +100,5 @@ def metrics(host: str, name: str, live_run: LiveRun, page: Literal["", "cadvisor
         if (one.host, one.name, one.page) == (host, name, page) and one.read is not None:
             return HttpReply(one.read().encode(), TEXT_TYPE)
     raise Refusal(404, localized(
-        "no component named '{name}' is serving metrics on '{host}'",
-        "{host}에서 실행 중이며 메트릭을 제공하는 {name} 컴포넌트가 없습니다.", name=name, host=host,
+        "no component named '{name}' is serving metrics on '{host}'", name=name, host=host,
     ), "name")

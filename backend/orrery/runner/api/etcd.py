@@ -32,7 +32,7 @@ def metrics(host: str, live_run: LiveRun) -> HttpReply:
     if process is None or process.state != "running" or not isinstance(part, EtcdMember) or not part.is_up:
         raise Refusal(
             404,
-            localized("no etcd member is running on '{host}'", "{host}에는 실행 중인 etcd 멤버가 없습니다.", host=host),
+            localized("no etcd member is running on '{host}'", host=host),
             "host",
         )
     return HttpReply(part.metrics.text().encode(), TEXT)

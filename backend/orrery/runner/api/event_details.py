@@ -28,11 +28,7 @@ def event(number: int, live_run: LiveRun, near: Annotated[int | None, Field(ge=0
     """
     found = live_run.history.explain(number, near)
     if found is None:
-        missing = localized(
-            "event {number} is no longer in the recording or has not happened yet",
-            "{number}번 이벤트는 기록에서 지워졌거나 아직 일어나지 않았습니다.",
-            number=number,
-        )
+        missing = localized("event {number} is no longer in the recording or has not happened yet", number=number)
         raise Refusal(404, missing, "event")
     need_shown(live_run, found.t_ns)
     causes = tuple(each for each in found.causes if each.t_ns >= shown_from_ns(live_run))

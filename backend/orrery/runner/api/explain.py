@@ -75,8 +75,6 @@ def explain(request: ExplainRequest) -> HttpReply:
         if len(objects) > MAX_OBJECTS:
             message = localized(
                 "there are {count} objects, but the limit is {most}; 'orrery explain' on the command line has no limit",
-                "오브젝트가 {count}개입니다. 여기서는 {most}개까지 봅니다. 더 많으면 명령줄의 'orrery explain'을 "
-                "쓰세요.",
                 count=f"{len(objects):,}",
                 most=f"{MAX_OBJECTS:,}",
             )

@@ -5,10 +5,7 @@ from orrery.records.locks import WHY
 from orrery.runner.live_run import LiveRun
 from orrery.runner.refusals import Refusal
 
-_PREPARATION = localized(
-    "this is part of the exercise's setup: to see it, unlock the “Why?” aid or solve the exercise",
-    "실습을 준비하는 과정에 속한 내용입니다. '왜?' 도움을 받거나 실습을 풀면 볼 수 있습니다.",
-)
+_PREPARATION = localized("this is part of the exercise's setup: to see it, unlock the “Why?” aid or solve the exercise")
 
 
 def shown_from_ns(live_run: LiveRun) -> int:

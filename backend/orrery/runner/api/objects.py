@@ -134,10 +134,7 @@ def pod_logs(
     inventory = live_run.inventory
     kind = inventory.find(resource)
     if kind is None or kind not in (PODS, *WITH_PODS):
-        message = localized(
-            "'{resource}' have no logs: specify a Pod or a workload",
-            "{resource} 리소스에는 로그가 없습니다. Pod나 워크로드를 지정하세요.", resource=resource,
-        )
+        message = localized("'{resource}' have no logs: specify a Pod or a workload", resource=resource)
         raise Refusal(404, message, "resource")
     query, at = LogQuery(kind, namespace, name, container, previous, search), shown_instant(live_run, at_ns)
     return PodLogReader(live_run, inventory, query, at, hides_causes=shown_from_ns(live_run) > 0).read()

@@ -92,6 +92,5 @@ def _find(live_run: LiveRun, number: int) -> MenuCommand:
     if number not in live_run.clicks.by_session:
         raise Refusal(404, localized(
             "this command's output is no longer available: open Objects to see whether the command took effect",
-            "이 명령의 출력이 더 이상 남아 있지 않습니다. 반영되었는지 오브젝트에서 확인하세요.",
         ), "number")
     return live_run.clicks.by_session[number]

@@ -50,8 +50,7 @@ def picture(live_run: LiveRun, name: str, subjects: Annotated[str, Field(max_len
         raise Refusal(403, refusal, "aid")
     if name not in PICTURES:
         raise Refusal(404, localized(
-            "There is no picture '{name}'. Available pictures: {names}.", "{name} 그림이 없습니다. 있는 그림: {names}.",
-            name=name, names=list(PICTURES),
+            "There is no picture '{name}'. Available pictures: {names}.", name=name, names=list(PICTURES),
         ))
     try:
         return PICTURES[name].draw(live_run, Asked(tuple(subjects.split())))

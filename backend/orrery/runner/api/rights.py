@@ -260,10 +260,10 @@ def _path(live_run: LiveRun, asked: ComposedRequest) -> str:
     on_collection = asked.verb in ON_COLLECTIONS and not asked.subresource
     name = "" if on_collection else asked.name
     if not name and not on_collection:  # to the API server it would be a request for all objects
-        raise Refusal(422, localized("specify an object", "오브젝트 이름을 지정하세요."), "name")
+        raise Refusal(422, localized("specify an object"), "name")
     if any(sign in asked.name + asked.namespace + asked.subresource for sign in "/%?"):
         raise Refusal(
-            422, localized("names may not contain '/', '%' or '?'", "이름에는 '/', '%', '?'를 쓸 수 없습니다."), "name"
+            422, localized("names may not contain '/', '%' or '?'"), "name"
         )
     return kind.path(asked.namespace if kind.namespaced else "", name, asked.subresource)
 
@@ -292,7 +292,7 @@ def _user(name: str, groups: str) -> User:
 def _kind(live_run: LiveRun, resource: str) -> Resource:
     """A kind by any of its names, also one of custom resources. Refusal 404, 422."""
     if not resource.strip():
-        raise Refusal(422, localized("specify a resource, such as pods", "리소스를 입력하세요. 예: pods"), "resource")
+        raise Refusal(422, localized("specify a resource, such as pods"), "resource")
     definitions = live_run.projections.objects.all_of(CUSTOMRESOURCEDEFINITIONS)
     custom = (one for stored in definitions for one in kinds_of(stored.document))
     kind = by_name(resource) or next((
@@ -301,7 +301,7 @@ def _kind(live_run: LiveRun, resource: str) -> Resource:
     ), None)
     if kind is None:
         raise Refusal(
-            404, localized("there is no kind '{kind}'", "{kind} 종류가 없습니다.", kind=resource[:100]), "resource"
+            404, localized("there is no kind '{kind}'", kind=resource[:100]), "resource"
         )
     return kind
 

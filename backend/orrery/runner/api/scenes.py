@@ -44,7 +44,7 @@ def rehearse(live_run: LiveRun) -> Rehearsal:
     """
     player, until_s = live_run.player, monotonic() + REHEARSING_S
     if player is None:
-        raise ValueError(localized("no scene is playing", "재생 중인 장면이 없습니다."))
+        raise ValueError(localized("no scene is playing"))
     live_run.pace.play()
     while True:
         now = player.progress()

@@ -39,10 +39,7 @@ def why(live_run: LiveRun, subject: Annotated[str, Field(max_length=600)], at_ns
     """
     story = live_run.projections.why_at(_instant(live_run, at_ns)).about(subject)
     if story is None:
-        raise Refusal(404, localized(
-            "Nothing is known about {subject} at this moment.", "이 시점의 {subject}에 대한 기록이 없습니다.",
-            subject=subject,
-        ), "subject")
+        raise Refusal(404, localized("Nothing is known about {subject} at this moment.", subject=subject), "subject")
     return story
 
 
@@ -56,9 +53,7 @@ def messages(live_run: LiveRun, event: int, after: int = 0) -> list[EventBrief]:
     """
     found = messages_of(live_run.history, event, after)
     if found is None:
-        raise Refusal(404, localized(
-            "This step's messages are no longer available.", "이 단계의 메시지는 기록에서 지워졌습니다.",
-        ), "event")
+        raise Refusal(404, localized("This step's messages are no longer available."), "event")
     return found
 
 

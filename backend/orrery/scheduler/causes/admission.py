@@ -48,7 +48,6 @@ def runtime_class_conflict(pod: PodInfo, key: str, value: str) -> Diagnosis:
     own, right = f"{key}={pod.spec['nodeSelector'][key]}", f"{key}={value}"
     return Diagnosis("runtime-class", localized(
         "The Pod is never created: it selects nodes with {own}, but its RuntimeClass selects nodes with {right}.",
-        "Pod가 생성되지 않습니다. Pod는 {own} 노드를, RuntimeClass는 {right} 노드를 선택합니다.",
         own=own, right=right,
     ), (correction("nodeSelector", own, right, [setting(("spec", "nodeSelector", key), value)]),))
 
@@ -63,8 +62,6 @@ def low_limit(pod: PodInfo) -> Diagnosis:
     return Diagnosis("limit-range", localized(
         "The Pod is never created: a resource request exceeds the corresponding limit. A container without a limit "
         "gets the default from the namespace's LimitRange.",
-        "Pod가 생성되지 않습니다. 요청이 limit보다 큽니다. limit이 없는 컨테이너에는 네임스페이스의 LimitRange "
-        "기본값이 적용됩니다.",
     ), _set_resources(pod, changes), path=_first_field(changes))
 
 
@@ -87,7 +84,6 @@ def out_of_bounds(pod: PodInfo, limit_range: Document) -> Diagnosis:
     bounds = ", ".join(f"{kind}.{field}.{name}" for kind, field, name, _ in broken)
     return Diagnosis("limit-range", localized(
         "The Pod is never created: its resources are outside the bounds of the LimitRange {name} ({bounds}).",
-        "Pod가 생성되지 않습니다. 리소스가 LimitRange {name}의 범위({bounds})를 벗어납니다.",
         name=name_of(limit_range), bounds=few(f"{field}.{name}={bound}" for _, field, name, bound in broken),
     ), (*_set_resources(pod, changes), remedy("relax-limit-range", name=name_of(limit_range), bounds=bounds)),
         path=_first_field(changes))
@@ -113,8 +109,6 @@ def insecure(pod: PodInfo, level: pod_security.SecurityLevel) -> Diagnosis:
     return Diagnosis("pod-security", localized(
         "The Pod is never created: it violates the Pod Security level {level}, which the namespace {namespace} "
         "enforces ({controls}).",
-        "Pod가 생성되지 않습니다. {namespace} 네임스페이스가 강제하는 Pod 보안 수준 {level}(을/를) "
-        "위반합니다({controls}).",
         namespace=pod.namespace, level=level.level,
         controls=[each.reason for each in pod_security.violations(pod.object, level)],
     ), (helps,))
@@ -133,8 +127,6 @@ def unstated(pod: PodInfo, quota: str, limited: Sequence[str]) -> Diagnosis:
     return Diagnosis("quota", localized(
         "The Pod is never created: the ResourceQuota {quota} limits {names}, so every container must specify a value. "
         "A workload reports this as FailedCreate.",
-        "Pod가 생성되지 않습니다. ResourceQuota {quota}(이/가) {names}(을/를) 제한하므로 모든 컨테이너가 이 값을 "
-        "지정해야 합니다. 워크로드에는 FailedCreate로 표시됩니다.",
         quota=quota, names=few(f"{part}.{name}" for _, part, name, _ in changes),
     ), (*_set_resources(pod, changes), defaults), path=_first_field(changes))
 
@@ -155,7 +147,5 @@ def exceeded(pod: PodInfo, quota: str, over: Mapping[str, tuple[str, str, str]])
     return Diagnosis("quota", localized(
         "The Pod cannot be created, even if the nodes have room. It would exceed the ResourceQuota {quota} for "
         "{names} ({used} of {hard} used). A workload reports this as FailedCreate.",
-        "노드에 여유가 있어도 ResourceQuota {quota}의 {names}에 여유가 없으면({hard} 중 {used} 사용) Pod가 생성되지 "
-        "않습니다. 워크로드에는 FailedCreate로 표시됩니다.",
         quota=quota, names=few(over), used=used, hard=hard,
     ), tuple(remedies), path=largest_amount(pod.object, part, resource), quota=shortage)

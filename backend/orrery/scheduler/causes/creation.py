@@ -33,7 +33,6 @@ def scheduler_named(pod: PodInfo, known: Sequence[str]) -> Diagnosis | None:
     sentence = localized(
         "Only a scheduler named {name} would pick up the Pod. If no such scheduler is running, the Pod stays pending "
         "without any events.",
-        "{name} 스케줄러만 이 Pod를 맡습니다. 그런 스케줄러가 없으면 Pod는 이벤트 없이 계속 대기합니다.",
         name=name,
     )
     naming = remedy("name-scheduler", scheduler=meant(name, known) or known[0])
@@ -45,8 +44,6 @@ def gates(inquiry: Inquiry) -> Iterator[Diagnosis]:
     names = ", ".join(gate.get("name", "") for gate in inquiry.pod.spec.get("schedulingGates") or ())
     if names and inquiry.decision.refused_by and not inquiry.decision.all_nodes:
         sentence = localized(
-            "The scheduler does not look for a node while the Pod has the scheduling gates {gates}.",
-            "Pod에 스케줄링 게이트 {gates}(이/가) 있는 동안 스케줄러는 노드를 찾지 않습니다.",
-            gates=names,
+            "The scheduler does not look for a node while the Pod has the scheduling gates {gates}.", gates=names,
         )
         yield Diagnosis("gates", sentence, (remedy("ungate", gates=names),))

@@ -125,7 +125,6 @@ def missing_labels(inquiry: Inquiry) -> Iterator[Diagnosis]:
         yield Diagnosis("labels", localized(
             "Each label that the Pod requires exists on some node, but no single node meets all the requirements: "
             "{labels}.",
-            "Pod가 요구하는 레이블은 각각 어느 노드엔가 있지만, 모든 요구를 만족하는 노드는 없습니다: {labels}.",
             labels=few(map(str, wanted)),
         ))
 
@@ -135,19 +134,15 @@ def _missing(wanted: WantedLabel, known: LabelValues) -> Diagnosis:
     if close is not None:
         return Diagnosis("label", localized(
             "No node has the label {label} required by the Pod's {field}; the closest match is {right}.",
-            "Pod의 {field}에 있는 {label} 레이블을 가진 노드가 없습니다. 가장 비슷한 것은 {right}입니다.",
             label=str(wanted), field=wanted.field, right=close[0],
         ), (close[1],))
     if wanted.key in known:
         return Diagnosis("label", localized(
             "No node has the label {label} required by the Pod's {field}. The nodes have {others} instead.",
-            "Pod의 {field}에 있는 {label} 레이블을 가진 노드가 없습니다. 노드에 있는 것은 {others}입니다.",
             label=str(wanted), field=wanted.field, others=few(_label(wanted.key, each) for each in known[wanted.key]),
         ))
     return Diagnosis("label", localized(
-        "No node has the label {label} required by the Pod's {field}.",
-        "Pod의 {field}에 있는 {label} 레이블을 가진 노드가 없습니다.",
-        label=str(wanted), field=wanted.field,
+        "No node has the label {label} required by the Pod's {field}.", label=str(wanted), field=wanted.field,
     ))
 
 
@@ -169,7 +164,5 @@ def missing_topology(inquiry: Inquiry) -> Iterator[Diagnosis]:
         if key not in keys:
             right, place = meant_key(key, keys), (*path, "topologyKey")
             yield Diagnosis("topology-key", localized(
-                "No node has the label {key}, which the Pod's {field} needs as its topologyKey.",
-                "Pod의 {field}에서 topologyKey로 쓰는 {key} 레이블을 가진 노드가 없습니다.",
-                key=key, field=field,
+                "No node has the label {key}, which the Pod's {field} needs as its topologyKey.", key=key, field=field,
             ), (correction(field, key, right, [setting(place, right)]),) if right else (), path=place)

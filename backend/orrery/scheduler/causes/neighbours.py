@@ -35,7 +35,6 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
             yield Diagnosis("pod-affinity", localized(
                 "The Pod's affinity requires it to run in the same {key} as a Pod that matches {labels}. Such Pods "
                 "run only on {nodes}.",
-                "Pod 어피니티 때문에 {labels} Pod와 같은 {key}에 있어야 하는데, 그런 Pod는 {nodes}에만 있습니다.",
                 key=term.topology_key, labels=labels, nodes=few(chosen),
             ))
         elif _picks(inquiry, term, inquiry.pod):
@@ -46,7 +45,6 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
             yield Diagnosis("pod-affinity", localized(
                 "The Pod's affinity needs a Pod with {labels}. One is running in the namespace {namespace}, but the "
                 "rule does not cover that namespace.",
-                "Pod 어피니티에 {labels} Pod가 필요한데, 그런 Pod가 있는 {namespace} 네임스페이스는 대상이 아닙니다.",
                 labels=labels, namespace=namespace,
             ), (remedy("add-namespace", namespace=namespace, patch=patch),), path=(*path, "namespaces"))
         else:
@@ -58,9 +56,7 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
             close = (each.corrected(known) for each in wanted if not each.is_among(known))
             first: Remedy | None = next((each[1] for each in close if each is not None), None)
             yield Diagnosis("pod-affinity", localized(
-                "The Pod's affinity needs a Pod with {labels}, but no such Pod has been scheduled.",
-                "Pod 어피니티에 {labels} Pod가 필요한데, 노드에 배치된 그런 Pod가 없습니다.",
-                labels=labels,
+                "The Pod's affinity needs a Pod with {labels}, but no such Pod has been scheduled.", labels=labels,
             ), () if first is None else (first,), path=(*path, "labelSelector"))
 
 
@@ -82,7 +78,6 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
             yield Diagnosis("anti-affinity", localized(
                 "The Pod's anti-affinity forbids it to share a {key} with any Pod that matches {labels}. It is "
                 "blocked by {pods}.",
-                "Pod 안티어피니티 때문에 {labels} Pod가 없는 {key}(이/가) 필요합니다. 막고 있는 Pod: {pods}.",
                 key=key, labels=str(term.selector) or "*", pods=few(others),
             ), path=("spec", "affinity", "podAntiAffinity", REQUIRED, index, "topologyKey"))
     rejecting: dict[tuple[str, str], list[str]] = {}
@@ -94,8 +89,6 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
         yield Diagnosis("anti-affinity-of-others", localized(
             "Anti-affinity works in both directions. This Pod matches {labels}, so the anti-affinity of {pods} "
             "prevents it from sharing a {key} with them.",
-            "안티어피니티는 양방향으로 적용됩니다. {pods}의 안티어피니티가 이 Pod 같은 {labels} Pod를 같은 {key}에 "
-            "들이지 않습니다.",
             pods=few(others), labels=labels, key=key,
         ))
 
@@ -111,8 +104,6 @@ def host_ports(inquiry: Inquiry) -> Iterator[Diagnosis]:
         yield Diagnosis("host-port", localized(
             "Only one Pod per node can use a given host port (with hostNetwork, every containerPort is a host port). "
             "The Pod is blocked by {pods}.",
-            "호스트 포트는 노드마다 Pod 하나만 쓸 수 있습니다(hostNetwork에서는 모든 containerPort가 호스트 "
-            "포트입니다). 막고 있는 Pod: {pods}.",
             pods=few(holders),
         ))
 
@@ -132,8 +123,6 @@ def uneven_spread(inquiry: Inquiry) -> Iterator[Diagnosis]:
         yield Diagnosis("spread", localized(
             "The Pod's topology spread allows only {nodes}, but the Pod is rejected there by {plugins}. Nodes that "
             "cannot take the Pod still count towards the skew.",
-            "토폴로지 분산 때문에 {nodes}에만 갈 수 있는데, 그곳에서는 {plugins}(이/가) 거부합니다. Pod를 받을 수 없는 "
-            "노드도 skew 계산에 들어갑니다.",
             nodes=few(node.name for node in allowed),
             plugins=few(each for node in allowed for each in inquiry.obstacles(node)),
         ))
@@ -155,8 +144,6 @@ def _closed_domains(inquiry: Inquiry, candidates: list[NodeInfo]) -> Iterator[Di
             yield Diagnosis("spread", localized(
                 "The Pod's topology spread still counts {domains} as {what}, so any other node that could take the "
                 "Pod would exceed maxSkew {skew}.",
-                "토폴로지 분산은 {domains}도 {what}(으로/로) 계산합니다. 그래서 Pod를 받을 수 있는 다른 노드는 모두 "
-                "maxSkew {skew}(을/를) 넘게 됩니다.",
                 domains=_with_closures(emptiest), what=_as_domains(len(emptiest), fewest), skew=rule.max_skew,
             ))
 
@@ -167,14 +154,14 @@ def _with_closures(domains: dict[str, list[str]]) -> str:
     for value in sorted(domains, key=lambda value: min(map(CLOSURES.index, domains[value]))):
         groups.setdefault(any_of(domains[value]), []).append(value)
     *first, last = (
-        localized("{names} ({why})", "{names}({why})", names=few(names), why=why) for why, names in groups.items()
+        localized("{names} ({why})", names=few(names), why=why) for why, names in groups.items()
     )
-    return localized("{first} as well as {last}", "{first} 및 {last}", first=first, last=last) if first else last
+    return localized("{first} as well as {last}", first=first, last=last) if first else last
 
 
 def _as_domains(domains: int, pods: int) -> str:
     if not pods:
-        return localized("an empty domain", "빈 도메인") if domains == 1 else localized("empty domains", "빈 도메인")
+        return localized("an empty domain") if domains == 1 else localized("empty domains")
     if domains == 1:
-        return localized("the domain with the fewest matching Pods", "해당 Pod가 가장 적은 도메인")
-    return localized("the domains with the fewest matching Pods", "해당 Pod가 가장 적은 도메인")
+        return localized("the domain with the fewest matching Pods")
+    return localized("the domains with the fewest matching Pods")

@@ -44,8 +44,6 @@ def old_replicas(inquiry: Inquiry) -> Iterator[Diagnosis]:
         sentence = localized(
             "Old Pods of the Deployment {name} are in the way ({pods}). The rollout will remove old Pods without "
             "waiting for the new Pod.",
-            "Deployment {name}의 이전 Pod({pods})가 자리를 차지하고 있지만, 롤아웃이 이 Pod를 기다리지 않고 이전 Pod를 "
-            "제거합니다.",
             name=name, pods=keys,
         )
         waiting = tuple(remedy("await-rollout", **without(each)) for each in groups)
@@ -54,8 +52,6 @@ def old_replicas(inquiry: Inquiry) -> Iterator[Diagnosis]:
     sentence = localized(
         "The rolling update of the Deployment {name} is deadlocked. The old Pods ({pods}) stay until the new Pod is "
         "ready. However, the new Pod cannot be scheduled until an old one is gone.",
-        "Deployment {name}의 롤링 업데이트가 스스로를 막고 있습니다. 이전 Pod({pods})는 새 Pod가 준비될 때까지 남아 "
-        "있는데, 새 Pod에는 이전 Pod의 자리가 필요합니다.",
         name=name, pods=keys,
     )
     one_by_one = [remedy("replace-old-first", **without(each), count=down + 1) for each in groups]
@@ -85,9 +81,5 @@ def terminating_pods(inquiry: Inquiry) -> Iterator[Diagnosis]:
         return
     leaving = [other.key for _, other in inquiry.placed() if other.is_deleting]
     if leaving:
-        sentence = localized(
-            "Terminating Pods still take up room until they are gone: {pods}.",
-            "종료 중인 Pod는 완전히 사라질 때까지 자리를 차지합니다: {pods}.",
-            pods=few(leaving),
-        )
+        sentence = localized("Terminating Pods still take up room until they are gone: {pods}.", pods=few(leaving))
         yield Diagnosis("terminating", sentence, (remedy("await-termination", pods=", ".join(leaving)),), True)

@@ -39,7 +39,6 @@ def lack_of_room(inquiry: Inquiry) -> Iterator[Diagnosis]:
     if nodes and not everywhere and all(short):
         yield Diagnosis("resources-apart", localized(
             "Each resource is available somewhere, but no single node has enough of them all: {resources}.",
-            "{resources} 각각은 여유가 있는 노드가 있지만, 모두 충분한 노드는 없습니다.",
             resources=few(name for each in short for name in each),
         ))
 
@@ -48,7 +47,6 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
     if resource == PODS:
         return Diagnosis("pod-limit", localized(
             "The Pod limit has been reached on {nodes}, so no more Pods fit there even if resources are free.",
-            "다른 리소스의 여유와 관계없이 {nodes}의 Pod 수가 한도에 도달했습니다.",
             nodes=few(node.name for node in nodes),
         ))
     if not any(node.allocatable.get(resource) for node in inquiry.nodes):
@@ -63,8 +61,6 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
         return Diagnosis("fragmentation", localized(
             "The eligible nodes have {total} {resource} free in total. However, the Pod needs {asked} on one node, "
             "and no node has more than {most} left after other Pods' requests, whatever they really use.",
-            "Pod가 쓸 수 있는 노드에 남은 {resource}(은/는) 모두 합해 {total}입니다. 하지만 한 노드에 {asked}(이/가) "
-            "필요하고, 실제 사용량과 관계없이 다른 Pod의 요청을 빼면 가장 많이 남은 노드도 {most}뿐입니다.",
             total=total, resource=resource, asked=wanted, most=most,
         ))
     others = sorted(
@@ -74,8 +70,6 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
     return Diagnosis("full", localized(
         "The Pod requests {asked} {resource}, but no eligible node has more than {most} free. Capacity is already "
         "reserved by {pods}. The scheduler counts requests, not actual usage.",
-        "Pod는 {resource} {asked}(을/를) 요청하지만, {pods}의 요청을 빼면 쓸 수 있는 노드에 많아야 {most}만 남습니다. "
-        "기준은 실제 사용량이 아니라 요청입니다.",
         asked=wanted, resource=resource, most=most, pods=few(other.key for other in others),
     ))
 
@@ -84,14 +78,10 @@ def _not_offered(inquiry: Inquiry, resource: str) -> Diagnosis:
     offered = dict.fromkeys(name for node in inquiry.nodes for name, amount in node.allocatable.items() if amount)
     right = meant(resource, (name for name in offered if ("/" in name) == ("/" in resource)))
     if right is None:
-        return Diagnosis("resource", localized(
-            "No node offers {resource}.", "{resource}(을/를) 제공하는 노드가 없습니다.", resource=resource,
-        ))
+        return Diagnosis("resource", localized("No node offers {resource}.", resource=resource))
     changes = [renaming(path, right) for path, _ in amounts_in(inquiry.pod.spec, resource)]
     return Diagnosis("resource", localized(
-        "No node offers {resource}; the closest match is {right}.",
-        "{resource}(을/를) 제공하는 노드가 없습니다. 가장 비슷한 것은 {right}입니다.",
-        resource=resource, right=right,
+        "No node offers {resource}; the closest match is {right}.", resource=resource, right=right,
     ), (correction("resources", resource, right, changes),))
 
 
@@ -99,8 +89,6 @@ def _too_large(inquiry: Inquiry, resource: str, asked: int, largest: int) -> Dia
     sentence = localized(
         "The Pod requests {asked} {resource}, more than any eligible node can allocate ({largest}). Adding nodes of "
         "the same size will not help.",
-        "Pod는 {resource} {asked}(을/를) 요청하는데, 쓸 수 있는 노드의 최대 할당 가능량({largest})보다 많습니다. 같은 "
-        "크기의 노드를 늘려도 소용없습니다.",
         asked=amount_text(resource, asked), resource=resource, largest=amount_text(resource, largest),
     )
     if resource not in _SLIPS or asked < 4 * largest:
@@ -115,7 +103,6 @@ def _too_large(inquiry: Inquiry, resource: str, asked: int, largest: int) -> Dia
     _, wrong, right = slips[0]
     return Diagnosis("unit", localized(
         "The Pod asks for {resource}: {wrong}, far more than any node has. Did you mean {right}?",
-        "{resource}: {wrong}(은/는) 어느 노드보다도 훨씬 큽니다. {right}(을/를) 잘못 쓴 것일 수 있습니다.",
         resource=resource, wrong=wrong, right=right,
     ), (correction("resources", wrong, right, [setting(path, value) for path, _, value in slips]),))
 
@@ -130,7 +117,6 @@ def hidden_requests(inquiry: Inquiry) -> Iterator[Diagnosis]:
         if any(resource in part and " request for " in part for part in defaults.split(";")):
             yield Diagnosis("default-request", localized(
                 "A container has no {resource} request, so it received the default from a LimitRange.",
-                "{resource} 요청이 없는 컨테이너에 LimitRange의 기본값이 적용되었습니다.",
                 resource=resource,
             ))
         elif pod.requests[resource] > own.get(resource, 0) and any(
@@ -139,8 +125,6 @@ def hidden_requests(inquiry: Inquiry) -> Iterator[Diagnosis]:
             yield Diagnosis("more-than-containers", localized(
                 "The Pod's containers request only {own} {resource}. The total rises to {asked} because of init "
                 "containers, overhead or Pod-level resources.",
-                "Pod의 컨테이너가 요청하는 {resource}(은/는) {own}뿐이지만, 초기화 컨테이너, 오버헤드 또는 Pod 수준 "
-                "리소스 때문에 {asked}(이/가) 됩니다.",
                 own=amount_text(resource, own.get(resource, 0)), resource=resource,
                 asked=amount_text(resource, pod.requests[resource]),
             ))

@@ -33,12 +33,12 @@ from orrery.scheduler.storage.volume_candidates import reaches
 
 _PLUGINS = ("VolumeBinding", "VolumeZone", "VolumeRestrictions")
 _OBSTACLES = {
-    "NodeAffinity": localized("the Pod's nodeSelector or node affinity", "Pod의 nodeSelector 또는 노드 어피니티"),
-    "InterPodAffinity": localized("Pod affinity or anti-affinity", "Pod 어피니티 또는 안티어피니티"),
-    "PodTopologySpread": localized("the Pod's topology spread", "Pod의 토폴로지 분산"),
-    "NodeResourcesFit": localized("a lack of room", "리소스 부족"),
-    "TaintToleration": localized("an untolerated taint", "톨러레이션이 없는 테인트"),
-    "NodeUnschedulable": localized("a cordon", "cordon 상태"),
+    "NodeAffinity": localized("the Pod's nodeSelector or node affinity"),
+    "InterPodAffinity": localized("Pod affinity or anti-affinity"),
+    "PodTopologySpread": localized("the Pod's topology spread"),
+    "NodeResourcesFit": localized("a lack of room"),
+    "TaintToleration": localized("an untolerated taint"),
+    "NodeUnschedulable": localized("a cordon"),
 }
 
 
@@ -57,15 +57,12 @@ def missing_claims(inquiry: Inquiry) -> Iterator[Diagnosis]:
             yield Diagnosis("claim", localized(
                 "The claim {claim} is in the namespace {other}, but the Pod can only use claims in its own namespace, "
                 "{own}.",
-                "클레임 {claim}(은/는) {other} 네임스페이스에 있지만, Pod는 {own}의 클레임만 쓸 수 있습니다.",
                 claim=name, other=few(elsewhere), own=pod.namespace,
             ))
         elif right := meant(name, here):
             change = setting(("spec", "volumes", index, "persistentVolumeClaim", "claimName"), right)
             yield Diagnosis("claim", localized(
-                "There is no claim {claim}; the closest match is {right}.",
-                "클레임 {claim}(이/가) 없습니다. 가장 비슷한 것은 {right}입니다.",
-                claim=name, right=right,
+                "There is no claim {claim}; the closest match is {right}.", claim=name, right=right,
             ), (correction("claimName", name, right, [change]),))
 
 
@@ -90,8 +87,6 @@ def _taken(inquiry: Inquiry, claim: Document) -> Iterator[Diagnosis]:
             yield Diagnosis("volume-taken", localized(
                 "The volume {volume} would match, but it is taken by the claim {owner}. A volume serves only one "
                 "claim. To reserve a volume in advance, set its claimRef.",
-                "볼륨 {volume}(이/가) 맞지만 클레임 {owner}(이/가) 쓰고 있습니다. 볼륨 하나는 클레임 하나에만 "
-                "바인딩되며, claimRef로 미리 예약할 수 있습니다.",
                 volume=name_of(volume), owner=owner,
             ))
             return
@@ -112,15 +107,11 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
             return Diagnosis("storage-class", localized(
                 "The claim {claim} uses the StorageClass {name}, whose allowedTopologies restrict volumes to "
                 "{places}. The Pod cannot run on any node there.",
-                "StorageClass {name}(은/는) 클레임 {claim}의 볼륨을 {places}인 곳에만 만드는데(allowedTopologies), "
-                "그곳에는 Pod에 맞는 노드가 없습니다.",
                 claim=name, name=wanted, places=few(places),
             ))
         return None if is_delayed(claim, volumes) else Diagnosis("provisioner", localized(
             "The claim {claim} is waiting for the provisioner {provisioner} to create its volume. If this persists, "
             "check that the provisioner is running.",
-            "클레임 {claim}(은/는) 프로비저너 {provisioner}(이/가) 볼륨을 만들기를 기다립니다. 오래 걸리면 이 이름의 "
-            "프로비저너가 실행 중인지 확인하세요.",
             claim=name, provisioner=provisioner,
         ))
     every = volumes.all(VOLUME)
@@ -129,7 +120,6 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
     if unknown and (right := meant(wanted, classes)):
         return Diagnosis("storage-class", localized(
             "The claim {claim} specifies the StorageClass {name}, which does not exist; the closest match is {right}.",
-            "클레임 {claim}에 지정된 StorageClass {name}(이/가) 없습니다. 가장 비슷한 것은 {right}입니다.",
             claim=name, name=wanted, right=right,
         ), (remedy("change-class", claim=name, name=right),))
     unused = [
@@ -141,14 +131,10 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
         return _unmatched(inquiry, claim, closest)
     if unknown:
         return Diagnosis("storage-class", localized(
-            "The claim {claim} specifies the StorageClass {name}, which does not exist.",
-            "클레임 {claim}에 지정된 StorageClass {name}(이/가) 없습니다.",
-            claim=name, name=wanted,
+            "The claim {claim} specifies the StorageClass {name}, which does not exist.", claim=name, name=wanted,
         ), tuple(remedy("change-class", claim=name, name=each) for each in classes[:1]))
     return Diagnosis("no-volume", localized(
-        "No free volume matches the claim {claim}, and the claim has no StorageClass that creates volumes.",
-        "클레임 {claim}에 맞는 빈 볼륨이 없고, 볼륨을 만들어 줄 StorageClass도 없습니다.",
-        claim=name,
+        "No free volume matches the claim {claim}, and the claim has no StorageClass that creates volumes.", claim=name,
     ))
 
 
@@ -162,7 +148,6 @@ def _unmatched(inquiry: Inquiry, claim: Document, volume: Document) -> Diagnosis
     if fields := differences(volume, claim):
         return Diagnosis("volume-mismatch", localized(
             "The claim {claim} ({asked}) does not match the volume {volume} ({size}): {why}.",
-            "클레임 {claim}({asked})(이/가) 볼륨 {volume}({size})(와/과) 맞지 않습니다: {why}.",
             claim=name, asked=requested_by(claim), volume=offered, size=capacity_of(volume),
             why=mismatch(volume, claim) or "selector",
         ), () if _is_released(volume) else (
@@ -172,7 +157,6 @@ def _unmatched(inquiry: Inquiry, claim: Document, volume: Document) -> Diagnosis
         return Diagnosis("volume-released", localized(
             "The volume {volume} would match the claim {claim}, but its status is Released: the volume still refers "
             "to a deleted claim.",
-            "볼륨 {volume}(은/는) 클레임 {claim}에 맞지만 Released 상태입니다. 삭제된 클레임을 아직 참조하고 있습니다.",
             volume=offered, claim=name,
         ), (remedy("reuse-volume", claim=name, volume=offered),))
     return _out_of_reach(inquiry, volume)
@@ -187,7 +171,6 @@ def distant_volumes(inquiry: Inquiry) -> Iterator[Diagnosis]:
     if tied and each_usable and not any(all(_reaches(each, node) for each in tied) for node in inquiry.nodes):
         yield Diagnosis("volumes-apart", localized(
             "No node can use all of the Pod's volumes: {volumes}.",
-            "Pod의 볼륨을 모두 쓸 수 있는 노드가 없습니다: {volumes}.",
             volumes=few(f"{name_of(each)} [{_place(each)}]" for each in tied),
         ))
         return
@@ -212,7 +195,6 @@ def _out_of_reach(inquiry: Inquiry, volume: Document) -> Diagnosis | None:
     if not nodes:
         return Diagnosis("volume-place", localized(
             "The volume {volume} needs a node with {place}, and there is none.",
-            "볼륨 {volume}에는 {place}인 노드가 필요한데, 그런 노드가 없습니다.",
             volume=name_of(volume), place=_place(volume),
         ))
     obstacles = dict.fromkeys(each for node in nodes for each in inquiry.obstacles(node) if each not in _PLUGINS)
@@ -220,7 +202,6 @@ def _out_of_reach(inquiry: Inquiry, volume: Document) -> Diagnosis | None:
         return None
     return Diagnosis("volume-place", localized(
         "The volume {volume} ({place}) ties the Pod to {nodes}, but the Pod cannot run there because of {obstacles}.",
-        "볼륨 {volume}({place}) 때문에 Pod는 {nodes}에만 갈 수 있는데, {obstacles} 때문에 실행할 수 없습니다.",
         volume=name_of(volume), place=_place(volume), nodes=few(node.name for node in nodes),
         obstacles=[_OBSTACLES.get(each, each) for each in obstacles],
     ))

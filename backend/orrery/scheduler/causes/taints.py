@@ -20,9 +20,9 @@ from orrery.scheduler.state.nodeinfo import NodeInfo
 
 _CONDITION = "node.kubernetes.io/"
 _NOT_READY_TAINTS = (f"{_CONDITION}not-ready", f"{_CONDITION}unreachable")
-CORDONED = localized("cordoned", "cordon됨")
-NOT_READY = localized("not ready", "준비 안 됨")
-TAINTED = localized("tainted", "테인트 있음")
+CORDONED = localized("cordoned")
+NOT_READY = localized("not ready")
+TAINTED = localized("tainted")
 CLOSURES = (CORDONED, NOT_READY, TAINTED)
 
 
@@ -57,8 +57,6 @@ def wrong_tolerations(inquiry: Inquiry) -> Iterator[Diagnosis]:
         wrong, change = toleration_text(own), setting(("spec", "tolerations", index), right)
         yield Diagnosis("toleration", localized(
             "The Pod's toleration {toleration} does not match the taint {taint}: key, value and effect must all match.",
-            "Pod의 톨러레이션 {toleration}(이/가) 테인트 {taint}(와/과) 맞지 않습니다. 키, 값, 효과가 "
-            "모두 같아야 합니다.",
             toleration=wrong, taint=taint_text(taint),
         ), (correction("tolerations", wrong, toleration_text(right), [change]),), path=("spec", "tolerations", index))
 
@@ -74,7 +72,7 @@ def closure(inquiry: Inquiry, node: NodeInfo) -> str:
 def any_of(closures: Collection[str]) -> str:
     """Joins the different closures with "or"."""
     found = (each for each in CLOSURES if each in closures)
-    return reduce(lambda one, other: localized("{one} or {other}", "{one} 또는 {other}", one=one, other=other), found)
+    return reduce(lambda one, other: localized("{one} or {other}", one=one, other=other), found)
 
 
 def _closed_selection(inquiry: Inquiry) -> Diagnosis | None:
@@ -84,17 +82,11 @@ def _closed_selection(inquiry: Inquiry) -> Diagnosis | None:
     closures = [closure(inquiry, node) for node in selected]
     if len(selected) in (0, len(inquiry.nodes)) or any(each not in (CORDONED, NOT_READY) for each in closures):
         return None
-    one = localized(
-        "The Pod's {field} allows only {nodes}, which is {state}.",
-        "Pod의 {field} 때문에 {nodes}에만 갈 수 있습니다. 이 노드의 상태: {state}.",
-    )
-    several = localized(
-        "The Pod's {field} allows only {nodes}, which are all {state}.",
-        "Pod의 {field} 때문에 {nodes}에만 갈 수 있습니다. 이 노드들의 상태: {state}.",
-    )
-    field = localized("node affinity", "노드 어피니티") if required_terms(spec) else "nodeSelector"
+    one = localized("The Pod's {field} allows only {nodes}, which is {state}.")
+    several = localized("The Pod's {field} allows only {nodes}, which are all {state}.")
+    field = localized("node affinity") if required_terms(spec) else "nodeSelector"
     if required_terms(spec) and spec.get("nodeSelector"):
-        field = localized("combination of nodeSelector and node affinity", "nodeSelector와 노드 어피니티")
+        field = localized("combination of nodeSelector and node affinity")
     parts = {"field": field, "nodes": few(sorted(node.name for node in selected)), "state": any_of(closures)}
     sentence = (one if len(selected) == 1 else several).filled(parts)
     return Diagnosis("cordon" if CORDONED in closures else "node-condition", sentence)
@@ -107,9 +99,7 @@ def closed_nodes(inquiry: Inquiry) -> Iterator[Diagnosis]:
         return
     if cordoned := inquiry.rejected_only_by("NodeUnschedulable"):
         yield Diagnosis("cordon", localized(
-            "The Pod would fit on {nodes}, but a cordon prevents it.",
-            "cordon 상태만 아니면 Pod가 {nodes}에 들어갈 수 있습니다.",
-            nodes=few(node.name for node in cordoned),
+            "The Pod would fit on {nodes}, but a cordon prevents it.", nodes=few(node.name for node in cordoned),
         ))
     tainted: list[NodeInfo] = []
     unwell: list[NodeInfo] = []
@@ -119,13 +109,11 @@ def closed_nodes(inquiry: Inquiry) -> Iterator[Diagnosis]:
     if unwell:
         yield Diagnosis("node-condition", localized(
             "The Pod would fit on {nodes}, but Kubernetes reports a problem there: {taints}.",
-            "Pod가 {nodes}에 들어갈 수 있지만 쿠버네티스가 그 노드의 문제를 보고하고 있습니다: {taints}.",
             nodes=few(node.name for node in unwell),
             taints=few(each.get("key", "") for each in _against(inquiry, unwell)),
         ))
     if tainted:
         yield Diagnosis("taint", localized(
             "The Pod would fit on {nodes}, but does not tolerate {taints}.",
-            "Pod가 {nodes}에 들어갈 수 있지만 {taints}에 대한 톨러레이션이 없습니다.",
             nodes=few(node.name for node in tainted), taints=few(map(taint_text, _against(inquiry, tainted))),
         ), path=("spec", "tolerations"))

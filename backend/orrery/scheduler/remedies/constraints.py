@@ -20,7 +20,7 @@ REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
 class Tolerate(RemedyKind):
     name = "tolerate"
-    text = localized("add a toleration for {taint} to the Pod", "Pod에 {taint} 톨러레이션 추가하기")
+    text = localized("add a toleration for {taint} to the Pod")
     effort = 300
 
     def is_advice(self, arguments: Arguments) -> bool:
@@ -41,10 +41,7 @@ class TolerateRole(Tolerate):
     """For a Pod that selects the control plane, or tolerates one of its taints already."""
 
     name = "tolerate-role"
-    text = localized(
-        "add a toleration for {taint} to the Pod, since the Pod is meant to run on these nodes",
-        "이런 노드에서 실행하려는 Pod이므로 {taint} 톨러레이션 추가하기",
-    )
+    text = localized("add a toleration for {taint} to the Pod, since the Pod is meant to run on these nodes")
     effort = 200
     replaces = ("tolerate",)
 
@@ -77,7 +74,7 @@ def _wants_its_label(other: Remedy, target: FixTarget) -> bool:
 
 class DropSelector(RemedyKind):
     name = "drop-selector"
-    text = localized("remove {key}={value} from the Pod's nodeSelector", "Pod의 nodeSelector에서 {key}={value} 빼기")
+    text = localized("remove {key}={value} from the Pod's nodeSelector")
     effort = 350
     replaces = ("label",)
 
@@ -94,7 +91,7 @@ class DropSelector(RemedyKind):
 
 class AllowNode(RemedyKind):
     name = "allow-node"
-    text = localized("include {node} in the Pod's node affinity", "Pod의 노드 어피니티에 {node} 추가하기")
+    text = localized("include {node} in the Pod's node affinity")
     effort = 350
     replaces: tuple[str, ...] = ("label", "unlabel")
 
@@ -116,7 +113,7 @@ class AllowNode(RemedyKind):
 
 class NameNode(AllowNode):
     name = "name-node"
-    text = localized("set the Pod's nodeName to {node}", "Pod의 nodeName을 {node}(으로/로) 지정하기")
+    text = localized("set the Pod's nodeName to {node}")
     replaces = ()
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -125,13 +122,13 @@ class NameNode(AllowNode):
 
 class AllowNodeInProfile(RemedyKind):
     name = "allow-by-scheduler"
-    text = localized("include {node} in the scheduler's addedAffinity", "스케줄러의 addedAffinity에 {node} 추가하기")
+    text = localized("include {node} in the scheduler's addedAffinity")
     effort = 600
 
 
 class DropNodeAffinity(RemedyKind):
     name = "drop-affinity"
-    text = localized("remove the Pod's required node affinity", "Pod의 필수 노드 어피니티 빼기")
+    text = localized("remove the Pod's required node affinity")
     effort = 350
     replaces: tuple[str, ...] = ("label", "unlabel", "allow-node")
     part = "nodeAffinity"
@@ -156,7 +153,7 @@ def _has_to_be_near(target: FixTarget, key: str) -> bool:
 
 class DropPodAffinity(DropNodeAffinity):
     name = "drop-pod-affinity"
-    text = localized("remove the Pod's required Pod affinity", "Pod의 필수 Pod 어피니티 빼기")
+    text = localized("remove the Pod's required Pod affinity")
     effort = 420
     replaces = ("pods-come", "label-any")
     part = "podAffinity"
@@ -170,7 +167,7 @@ class DropPodAffinity(DropNodeAffinity):
 
 class DropPodAntiAffinity(DropNodeAffinity):
     name = "drop-anti-affinity"
-    text = localized("remove the Pod's required Pod anti-affinity", "Pod의 필수 Pod 안티어피니티 빼기")
+    text = localized("remove the Pod's required Pod anti-affinity")
     effort = 440
     replaces = ("pods-go",)
     part = "podAntiAffinity"
@@ -197,7 +194,7 @@ def _change_spread(draft: Draft, key: str, change: Callable[[Document], Document
 
 class AllowSkew(RemedyKind):
     name = "allow-skew"
-    text = localized("allow a maxSkew of {skew} across {key}", "{key}의 maxSkew를 {skew}까지 허용하기")
+    text = localized("allow a maxSkew of {skew} across {key}")
     effort = 350
 
     def does_harm(self, target: FixTarget, arguments: Arguments) -> bool:
@@ -214,7 +211,6 @@ class HonorTaints(RemedyKind):
     name = "honor-taints"
     text = localized(
         "set nodeTaintsPolicy: Honor for the spread across {key}, so that nodes with untolerated taints are ignored",
-        "{key} 분산에 nodeTaintsPolicy: Honor를 지정해, 테인트 때문에 갈 수 없는 노드는 세지 않기",
     )
     effort = 90
     replaces = ("allow-skew",)
@@ -228,10 +224,7 @@ class HonorTaints(RemedyKind):
 
 class SpreadSoftly(RemedyKind):
     name = "spread-softly"
-    text = localized(
-        "make the spread across {key} a preference (whenUnsatisfiable: ScheduleAnyway)",
-        "{key} 분산을 선호 조건(whenUnsatisfiable: ScheduleAnyway)으로 바꾸기",
-    )
+    text = localized("make the spread across {key} a preference (whenUnsatisfiable: ScheduleAnyway)")
     effort = 360
     replaces = ("allow-skew", "label-any")
 
@@ -254,10 +247,7 @@ class SpreadSoftly(RemedyKind):
 
 class RemoveGates(RemedyKind):
     name = "ungate"
-    text = localized(
-        "remove the scheduling gates {gates} from the Pod (normally done by the controller that set them)",
-        "스케줄링 게이트 {gates} 해제하기(게이트를 건 컨트롤러가 해야 합니다)",
-    )
+    text = localized("remove the scheduling gates {gates} from the Pod (normally done by the controller that set them)")
     effort = 150
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -266,9 +256,7 @@ class RemoveGates(RemedyKind):
 
 class NameScheduler(RemedyKind):
     name = "name-scheduler"
-    text = localized(
-        "set the Pod's schedulerName to {scheduler}", "Pod의 schedulerName을 {scheduler}(으로/로) 지정하기",
-    )
+    text = localized("set the Pod's schedulerName to {scheduler}")
     effort = 300
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:

@@ -65,9 +65,7 @@ def largest_amount(pod: Document, part: str, resource: str) -> Path:
 
 class CorrectField(RemedyKind):
     name = "correct"
-    text = localized(
-        "change {wrong} to {right} in the Pod's {field}", "Pod의 {field}에서 {wrong}(을/를) {right}(으로/로) 바꾸기",
-    )
+    text = localized("change {wrong} to {right} in the Pod's {field}")
     effort = 60
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -80,18 +78,13 @@ class CorrectField(RemedyKind):
 
 class AddAffinityNamespace(CorrectField):
     name = "add-namespace"
-    text = localized(
-        "add {namespace} to the namespace list in the Pod's affinity rule",
-        "Pod 어피니티의 namespaces에 {namespace} 추가하기",
-    )
+    text = localized("add {namespace} to the namespace list in the Pod's affinity rule")
     effort = 80
 
 
 class SetResources(CorrectField):
     name = "set-resources"
-    text = localized(
-        "set the containers' resources, for example {amounts}", "컨테이너의 resources 지정하기(예: {amounts})",
-    )
+    text = localized("set the containers' resources, for example {amounts}")
     effort = 100
 
 
@@ -100,7 +93,5 @@ class HardenPod(CorrectField):
     text = localized(
         "set runAsNonRoot, allowPrivilegeEscalation: false, capabilities.drop: [ALL] and the seccompProfile "
         "RuntimeDefault in each securityContext (the image must work without root)",
-        "각 securityContext에 runAsNonRoot, allowPrivilegeEscalation: false, capabilities.drop: [ALL], seccompProfile "
-        "RuntimeDefault 지정하기(이미지가 root 없이 동작해야 합니다)",
     )
     effort = 150

@@ -30,7 +30,7 @@ KINDS: Mapping[str, RemedyKind] = {
 }
 
 FEW_NODES, MANY_NODES = 12, 40
-THE_NODE = localized("the node", "노드")
+THE_NODE = localized("the node")
 
 
 def text_of(change: Remedy, node: str = THE_NODE) -> LocalizedText:

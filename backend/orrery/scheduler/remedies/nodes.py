@@ -27,7 +27,7 @@ def _without_taints(node: Document, wanted: Callable[[Document], bool]) -> Docum
 
 class Uncordon(RemedyKind):
     name = "uncordon"
-    text = localized("uncordon {node}", "{node}의 cordon 풀기")
+    text = localized("uncordon {node}")
     command = "kubectl uncordon {node}"
     effort = 100
 
@@ -42,7 +42,7 @@ class Uncordon(RemedyKind):
 
 class Recover(RemedyKind):
     name = "recover"
-    text = localized("make {node} Ready again", "{node}(을/를) 다시 Ready로 만들기")
+    text = localized("make {node} Ready again")
     effort = 250
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -51,7 +51,7 @@ class Recover(RemedyKind):
 
 class RemoveTaint(RemedyKind):
     name = "relieve"
-    text = localized("remove the taint {taint} from {node}", "{node}에서 {taint} 테인트 제거하기")
+    text = localized("remove the taint {taint} from {node}")
     command = "kubectl taint nodes {node} {taint}-"
     effort = 500
     replaces = ("tolerate",)
@@ -59,7 +59,7 @@ class RemoveTaint(RemedyKind):
     def text_for(self, arguments: Arguments) -> LocalizedText:
         """A taint of Kubernetes' own goes when its cause does."""
         return (
-            localized("resolve {taint} on {node}", "{node}의 {taint} 해소하기")
+            localized("resolve {taint} on {node}")
             if is_reserved(arguments["taint"])
             else self.text
         )
@@ -81,7 +81,7 @@ class ResolveCondition(RemoveTaint):
     """For taints that Kubernetes sets because of a condition, such as disk pressure."""
 
     name = "ease"
-    text = localized("resolve {condition} on {node}", "{node}의 {condition} 해소하기")
+    text = localized("resolve {condition} on {node}")
     command = ""
     replaces = ("relieve",)
 
@@ -98,7 +98,7 @@ class ResolveCondition(RemoveTaint):
 
 class Label(RemedyKind):
     name = "label"
-    text = localized("label {node} with {key}={value}", "{node}에 {key}={value} 레이블 달기")
+    text = localized("label {node} with {key}={value}")
     command = "kubectl label --overwrite node {node} {key}={value}"
     effort = 320
     replaces = ("label-any",)
@@ -124,13 +124,13 @@ class LabelAny(RemedyKind):
     """Any value would do. ``Label`` tries some."""
 
     name = "label-any"
-    text = localized("add the label {key} to {node}", "{node}에 {key} 레이블 달기")
+    text = localized("add the label {key} to {node}")
     effort = 200
 
 
 class RemoveLabel(RemedyKind):
     name = "unlabel"
-    text = localized("remove the label {key} from {node}", "{node}에서 {key} 레이블 제거하기")
+    text = localized("remove the label {key} from {node}")
     command = "kubectl label node {node} {key}-"
     effort = 200
 
@@ -145,7 +145,7 @@ class RemoveLabel(RemedyKind):
 
 class AllowPods(RemedyKind):
     name = "allow-pods"
-    text = localized("raise the Pod limit of {node} to {count}", "{node}의 Pod 한도를 {count}개로 늘리기")
+    text = localized("raise the Pod limit of {node} to {count}")
     effort = 600
     replaces = ("pods-leave",)
 
@@ -159,11 +159,11 @@ class AllowPods(RemedyKind):
 
 class AddNode(RemedyKind):
     name = "add-node"
-    text = localized("add a node with room for {text}", "{text}만큼 자리가 있는 노드 추가하기")
+    text = localized("add a node with room for {text}")
     effort = 1000
 
     def text_for(self, arguments: Arguments) -> LocalizedText:
-        return self.text if "text" in arguments else localized("add a node", "노드 추가하기")
+        return self.text if "text" in arguments else localized("add a node")
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
         node = new_node(draft)
@@ -175,8 +175,6 @@ class ReturnNode(AddNode):
     text = localized(
         "bring back the node {host}, which holds the only copy of volume {volume} (without that node, the data is "
         "lost and you need a new claim)",
-        "볼륨 {volume}의 데이터가 있는 유일한 노드 {host} 되살리기(되살릴 수 없으면 데이터도 없으니 새 클레임이 "
-        "필요합니다)",
     )
     effort = 900
 

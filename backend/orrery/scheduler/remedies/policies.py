@@ -17,9 +17,7 @@ def _amounts(text: str) -> dict[str, str]:
 
 class RaiseQuota(RemedyKind):
     name = "raise-quota"
-    text = localized(
-        "raise the ResourceQuota {quota} to {amounts}", "ResourceQuota {quota}(을/를) {amounts}(으로/로) 늘리기",
-    )
+    text = localized("raise the ResourceQuota {quota} to {amounts}")
     effort = 400
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -31,10 +29,7 @@ class RaiseQuota(RemedyKind):
 
 class AddLimitRange(RemedyKind):
     name = "add-limit-range"
-    text = localized(
-        "give the namespace {namespace} a LimitRange with defaults, for example {amounts}",
-        "{namespace} 네임스페이스에 기본값이 있는 LimitRange 만들기(예: {amounts})",
-    )
+    text = localized("give the namespace {namespace} a LimitRange with defaults, for example {amounts}")
     effort = 200
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -55,9 +50,7 @@ class AddLimitRange(RemedyKind):
 
 class RelaxLimitRange(RemedyKind):
     name = "relax-limit-range"
-    text = localized(
-        "relax {bounds} in the LimitRange {name}", "LimitRange {name}의 {bounds} 완화하기",
-    )
+    text = localized("relax {bounds} in the LimitRange {name}")
     effort = 450
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -76,8 +69,6 @@ class LowerPodSecurity(RemedyKind):
     text = localized(
         "lower the Pod Security level of the whole namespace {namespace} to {level}, but only if the Pod really needs "
         "these privileges",
-        "이 권한이 꼭 필요하다면 {namespace} 네임스페이스의 enforce 수준을 {level}(으로/로) 낮추기(그 안의 모든 Pod에 "
-        "적용됩니다)",
     )
     effort = 700
 

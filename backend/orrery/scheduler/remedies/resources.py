@@ -29,7 +29,7 @@ _REQUESTS = ("ask-less", "ask-none")
 
 class RequestLess(RemedyKind):
     name = "ask-less"
-    text = localized("lower the Pod's {resource} request by {text}", "Pod의 {resource} 요청을 {text} 줄이기")
+    text = localized("lower the Pod's {resource} request by {text}")
     effort = 250
     varies_by_node = True
 
@@ -83,7 +83,7 @@ def _written(resource: str, amount: int) -> str:
 
 class RequestNone(RemedyKind):
     name = "ask-none"
-    text = localized("remove the Pod's {resource} request", "Pod의 {resource} 요청 없애기")
+    text = localized("remove the Pod's {resource} request")
     effort = 1010
     varies_by_node = True
 
@@ -116,7 +116,7 @@ class AwaitResize(RemedyKind):
     """A container that shrinks keeps its room until it has shrunk."""
 
     name = "await-resize"
-    text = localized("wait until the resize of {pods} is done", "{pods}의 리소스 조정이 끝날 때까지 기다리기")
+    text = localized("wait until the resize of {pods} is done")
     effort = 50
     replaces = _REQUESTS
 
@@ -135,7 +135,7 @@ class AwaitResize(RemedyKind):
 
 class MovePods(RemedyKind):
     name = "pods-leave"
-    text = localized("move {pods} off {node}", "{node}에서 {pods} 옮기기")
+    text = localized("move {pods} off {node}")
     effort = 400
     replaces: tuple[str, ...] = (*_REQUESTS, "pods-leave", "pods-go")
     varies_by_node = True
@@ -168,7 +168,6 @@ class RaisePriority(MovePods):
     name = "raise-priority"
     text = localized(
         "give the DaemonSet {owner} a priorityClassName with a value above {value}, so that it can preempt {pods}",
-        "DaemonSet {owner}에 값이 {value}보다 큰 priorityClassName을 지정해 {pods}(을/를) 선점할 수 있게 하기",
     )
     effort = 300
     replaces = (*_REQUESTS, "pods-leave")
@@ -236,7 +235,7 @@ class EndPods(RemedyKind):
     """Pods that keep the Pod out of the whole zone, or that use its volume: moving them is not always enough."""
 
     name = "pods-go"
-    text = localized("wait for {pods} to terminate", "{pods}(이/가) 끝날 때까지 기다리기")
+    text = localized("wait for {pods} to terminate")
     effort = 450
 
     def effort_for(self, arguments: Arguments) -> int:
@@ -248,9 +247,7 @@ class EndPods(RemedyKind):
 
 class RunNeighbour(RemedyKind):
     name = "pods-come"
-    text = localized(
-        "run a Pod with {labels} in the same {key} as {node}", "{node}(와/과) 같은 {key}에 {labels} Pod 띄우기",
-    )
+    text = localized("run a Pod with {labels} in the same {key} as {node}")
     effort = 450
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -286,7 +283,7 @@ def labels_for(selector: LabelSelector) -> dict[str, str] | None:
 
 class GrowNode(RemedyKind):
     name = "grow-node"
-    text = localized("add {text} of {resource} to {node}", "{node}의 {resource}(을/를) {text} 늘리기")
+    text = localized("add {text} of {resource} to {node}")
     effort = 1200
     replaces = _REQUESTS
 
@@ -310,7 +307,6 @@ class InstallDevicePlugin(RemedyKind):
     text = localized(
         "install the device plugin for {resource} on the nodes that have the hardware (no node currently offers this "
         "resource)",
-        "장치가 있는 노드에 {resource} 장치 플러그인 설치하기(지금은 제공하는 노드가 없습니다)",
     )
     effort = 300
     replaces = _REQUESTS
@@ -327,10 +323,7 @@ class InstallDevicePlugin(RemedyKind):
 
 class FreeDevice(RemedyKind):
     name = "free-device"
-    text = localized(
-        "give {node} another device for the claim {claims}, or wait until one is free",
-        "{node}에 클레임 {claims}에 쓸 장치를 추가하거나, 장치가 빌 때까지 기다리기",
-    )
+    text = localized("give {node} another device for the claim {claims}, or wait until one is free")
     effort = 600
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:

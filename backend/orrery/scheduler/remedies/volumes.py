@@ -85,7 +85,7 @@ def _with_class(claim: Document, name: str) -> Document:
 
 class CreateClaim(RemedyKind):
     name = "make-claim"
-    text = localized("create a PersistentVolumeClaim {claim}", "PersistentVolumeClaim {claim} 만들기")
+    text = localized("create a PersistentVolumeClaim {claim}")
     effort = 200
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -107,7 +107,7 @@ class CreateClaim(RemedyKind):
 
 class BindClaim(RemedyKind):
     name = "bind-claim"
-    text = localized("bind {claim} to a volume", "{claim}(을/를) 볼륨에 바인딩하기")
+    text = localized("bind {claim} to a volume")
     effort = 300
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -119,10 +119,7 @@ class BindClaim(RemedyKind):
 
 class ProvideVolume(BindClaim):
     name = "provide-volume"
-    text = localized(
-        "create a default StorageClass with a provisioner, or create a PersistentVolume for {claim}",
-        "{claim}에 쓸 기본 StorageClass와 프로비저너, 또는 PersistentVolume 만들기",
-    )
+    text = localized("create a default StorageClass with a provisioner, or create a PersistentVolume for {claim}")
     effort = 250
     replaces = ("bind-claim",)
 
@@ -133,7 +130,7 @@ class ProvideVolume(BindClaim):
 
 class CreateVolume(RemedyKind):
     name = "make-volume"
-    text = localized("create a PersistentVolume {volume}", "PersistentVolume {volume} 만들기")
+    text = localized("create a PersistentVolume {volume}")
     effort = 300
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -145,10 +142,7 @@ class CreateVolume(RemedyKind):
 
 class OfferVolume(RemedyKind):
     name = "offer-volume"
-    text = localized(
-        "create a {size} PersistentVolume of class {name} that {node} can use",
-        "{node}에서 쓸 수 있는 {name} 클래스의 {size} PersistentVolume 만들기",
-    )
+    text = localized("create a {size} PersistentVolume of class {name} that {node} can use")
     effort = 400
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -159,10 +153,7 @@ class OfferVolume(RemedyKind):
 
 class ChangeClass(RemedyKind):
     name = "change-class"
-    text = localized(
-        "recreate the claim {claim} with storageClassName: {name}",
-        "클레임 {claim}(을/를) storageClassName: {name}(으로/로) 다시 만들기",
-    )
+    text = localized("recreate the claim {claim} with storageClassName: {name}")
     effort = 110
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -178,10 +169,7 @@ class ChangeClass(RemedyKind):
 
 class MatchVolume(RemedyKind):
     name = "match-volume"
-    text = localized(
-        "if the claim {claim} is meant to use the volume {volume}, recreate the claim with {fields}",
-        "볼륨 {volume}(을/를) 쓰려는 것이라면 클레임 {claim}(을/를) {fields}(으로/로) 다시 만들기",
-    )
+    text = localized("if the claim {claim} is meant to use the volume {volume}, recreate the claim with {fields}")
     effort = 130
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -204,7 +192,6 @@ class ReuseVolume(MatchVolume):
     text = localized(
         "remove the claimRef from the volume {volume}, but only if the claim {claim} is meant to have access to the "
         "data",
-        "클레임 {claim}(이/가) 남은 데이터를 받아도 된다면 볼륨 {volume}의 claimRef 제거하기",
     )
     effort = 200
 
@@ -214,8 +201,6 @@ class CopyVolume(RemedyKind):
     text = localized(
         "copy the data from the volume {volume} to a new volume that {node} can use (with WaitForFirstConsumer, a "
         "StorageClass creates the volume where the Pod runs)",
-        "볼륨 {volume}의 데이터를 {node}에서 쓸 수 있는 새 볼륨으로 복사하기(WaitForFirstConsumer인 StorageClass는 "
-        "Pod가 실행되는 곳에 볼륨을 만듭니다)",
     )
     effort = 850
     replaces = ("reach-volume",)
@@ -241,21 +226,19 @@ class CopyVolume(RemedyKind):
 
 class CreateClass(RemedyKind):
     name = "make-class"
-    text = localized("create a StorageClass {name}", "StorageClass {name} 만들기")
+    text = localized("create a StorageClass {name}")
     effort = 300
 
 
 class ReachVolume(RemedyKind):
     name = "reach-volume"
-    text = localized("make volume {volume} available on {node}", "{node}에서 볼륨 {volume}(을/를) 쓸 수 있게 하기")
+    text = localized("make volume {volume} available on {node}")
     effort = 800
 
 
 class FreeStorage(RemedyKind):
     name = "free-storage"
-    text = localized(
-        "free {size} of {name} storage for {node}", "{node}에 {name} 클래스의 공간 {size} 확보하기",
-    )
+    text = localized("free {size} of {name} storage for {node}")
     effort = 500
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -278,7 +261,7 @@ def _change_drivers(draft: Draft, change: Callable[[list[Document]], list[Docume
 
 class InstallDriver(RemedyKind):
     name = "install-driver"
-    text = localized("install the CSI driver {driver} on {node}", "{node}에 CSI 드라이버 {driver} 설치하기")
+    text = localized("install the CSI driver {driver} on {node}")
     effort = 500
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -288,9 +271,7 @@ class InstallDriver(RemedyKind):
 
 class AttachMore(RemedyKind):
     name = "attach-more"
-    text = localized(
-        "raise the limit of {driver} volumes on {node} by {count}", "{node}의 {driver} 볼륨 한도를 {count}개 늘리기",
-    )
+    text = localized("raise the limit of {driver} volumes on {node} by {count}")
     effort = 500
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:

@@ -50,7 +50,7 @@ def _named(draft: Draft, keys: str) -> Iterator[Document]:
 
 class AwaitTermination(RemedyKind):
     name = "await-termination"
-    text = localized("wait until the terminating Pods are gone", "종료 중인 Pod가 사라질 때까지 기다리기")
+    text = localized("wait until the terminating Pods are gone")
     effort = 40
     ends_pods = True
 
@@ -62,10 +62,7 @@ class AwaitTermination(RemedyKind):
 
 class AwaitRollout(AwaitTermination):
     name = "await-rollout"
-    text = localized(
-        "wait until the Deployment {deployment} has removed old Pods",
-        "Deployment {deployment}(이/가) 이전 Pod를 제거할 때까지 기다리기",
-    )
+    text = localized("wait until the Deployment {deployment} has removed old Pods")
 
 
 class ReplaceOldFirst(AwaitTermination):
@@ -73,8 +70,6 @@ class ReplaceOldFirst(AwaitTermination):
     text = localized(
         "let the Deployment {namespace}/{deployment} stop an old Pod before it starts a new one (maxUnavailable: "
         "{count}, maxSurge: 0)",
-        "Deployment {namespace}/{deployment}(이/가) 새 Pod를 시작하기 전에 이전 Pod를 먼저 종료하게 "
-        "하기(maxUnavailable: {count}, maxSurge: 0)",
     )
     command = (
         "kubectl -n {namespace} patch deployment {deployment} -p "
@@ -98,7 +93,6 @@ class RecreatePods(ReplaceOldFirst):
     text = localized(
         "switch the Deployment {namespace}/{deployment} to the Recreate strategy, if downtime during updates is "
         "acceptable",
-        "업데이트할 때마다 중단되어도 된다면 Deployment {namespace}/{deployment}의 전략을 Recreate로 바꾸기",
     )
     command = (
         "kubectl -n {namespace} patch deployment {deployment} -p "
@@ -134,10 +128,7 @@ class PreferApart(RemedyKind):
     """Replicas reject each other, so the rule has to change in all of them."""
 
     name = "prefer-apart"
-    text = localized(
-        "make the required anti-affinity of {pods} a preference, and recreate these Pods",
-        "{pods}의 필수 안티어피니티를 선호 조건으로 바꾸고 해당 Pod를 다시 만들기",
-    )
+    text = localized("make the required anti-affinity of {pods} a preference, and recreate these Pods")
     effort = 480
     replaces = ("pods-go",)
 
@@ -160,10 +151,7 @@ class PreferApart(RemedyKind):
 
 class RemovePodLabel(RemedyKind):
     name = "unlabel-pod"
-    text = localized(
-        "remove the label {key} from the Pod, if no other selector relies on it",
-        "다른 곳에서 쓰지 않는다면 Pod에서 {key} 레이블 제거하기",
-    )
+    text = localized("remove the label {key} from the Pod, if no other selector relies on it")
     effort = 460
     replaces = ("pods-go",)
 

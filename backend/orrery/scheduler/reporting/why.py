@@ -24,21 +24,16 @@ def why(decision: Decision) -> str:
     if len(scored) < 2:
         if decision.evaluated == 1 or decision.all_nodes == 1:
             return localized(
-                "{node} is the only node that was checked, and it passes every filter.",
-                "확인한 노드는 {node} 하나이고, 모든 필터를 통과합니다.",
-                node=decision.selected,
+                "{node} is the only node that was checked, and it passes every filter.", node=decision.selected,
             )
         return localized(
             "{node} is the only one of {count} nodes that passes every filter.",
-            "노드 {count}개 중 {node}만 모든 필터를 통과합니다.",
             node=decision.selected, count=decision.all_nodes,
         )
     if decision.tied:
         return localized(
             "Of the {count} nodes that pass, {node} ties with {others} for the highest total score ({total}). The "
             "scheduler picks one of the tied nodes at random.",
-            "통과한 노드 {count}개 중 {node}의 합계가 {total}점으로 가장 높습니다. {others}(와/과) 동점이라 스케줄러가 "
-            "무작위로 고릅니다.",
             node=decision.selected, count=len(scored),
             total=f"{next(node.total or 0 for node in scored if node.node == decision.selected):,}",
             others=shortlist([name for name in decision.tied if name != decision.selected]),
@@ -82,8 +77,6 @@ def _ahead(decision: Decision, scored: list[NodeVerdict]) -> str:
     text = localized(
         "Of the {count} nodes that pass, {node} has the highest total score ({total}). It leads {second} by {ahead} "
         "because of {reasons}.",
-        "통과한 노드 {count}개 중 {node}의 합계가 {total}점으로 가장 높습니다. {second}보다 {ahead}점 높습니다: "
-        "{reasons}.",
         node=best.node, total=f"{best.total or 0:,}", count=len(scored), second=second.node,
         ahead=f"{(best.total or 0) - (second.total or 0):,}",
         reasons=[f"{plugin} (+{leads[plugin]})" for plugin in named],
@@ -91,8 +84,7 @@ def _ahead(decision: Decision, scored: list[NodeVerdict]) -> str:
     for plugin, nodes in deciding_scores(best.node, scored).items():
         if second.node not in nodes:
             text = localized(
-                "{text} {plugin} puts it ahead of {nodes}.", "{text} {nodes}보다는 {plugin}에서 앞섭니다.",
-                text=text, plugin=plugin, nodes=shortlist(nodes),
+                "{text} {plugin} puts it ahead of {nodes}.", text=text, plugin=plugin, nodes=shortlist(nodes),
             )
     return text
 
@@ -102,13 +94,11 @@ def _preempting(decision: Decision, preemption: Preemption) -> str:
     if not preemption.victims:
         return localized(
             "{message}. The Pod waits for room on {node}, where other Pods are terminating.",
-            "{message}. {node}에서 종료 중인 Pod의 자리가 나기를 기다립니다.",
             message=message, node=preemption.node,
         )
     victims = [f"{victim.pod} ({victim.priority:,})" for victim in preemption.victims]
     return localized(
         "{message}. Preemption evicts lower-priority Pods from {node}: {victims}. The Pod waits until they are gone.",
-        "{message}. {node}에서 우선순위가 낮은 Pod를 축출합니다: {victims}. 모두 사라질 때까지 기다립니다.",
         message=message, node=preemption.node, victims=shortlist(victims),
     )
 
@@ -117,6 +107,4 @@ def shortlist(names: list[str]) -> str:
     """The first few names, and how many more there are."""
     if len(names) <= _LISTED:
         return ", ".join(names)
-    return localized(
-        "{names} and {count} more", "{names} 외 {count}개", names=names[:_LISTED], count=len(names) - _LISTED,
-    )
+    return localized("{names} and {count} more", names=names[:_LISTED], count=len(names) - _LISTED)

@@ -81,20 +81,17 @@ class BranchStatus:
         if self.left_s is None:
             return localized(
                 "branch '{name}' is not ready yet: {percent} % of its run has been replayed",
-                "브랜치 {name}(을/를) 준비하는 중입니다. 실행을 {percent}% 재현했습니다.",
                 name=name, percent=int(100 * self.progress),
             )
         return localized(
             "branch '{name}' is not ready yet: {percent} % of its run has been replayed (about {seconds} s left)",
-            "브랜치 {name}(을/를) 준비하는 중입니다. 실행을 {percent}% 재현했고, 약 {seconds}초 남았습니다.",
             name=name, percent=int(100 * self.progress), seconds=self.left_s,
         )
 
     @property
     def notice(self) -> str:
         return self.message if not self.problem else joined(self.message, localized(
-            "the run continues, but it cannot be saved: {problem}",
-            "실행은 계속되지만 저장할 수 없습니다: {problem}", problem=self.problem,
+            "the run continues, but it cannot be saved: {problem}", problem=self.problem,
         ))
 
 
@@ -211,14 +208,10 @@ class Branch:
         if t_ns < self.begun_ns:
             raise ValueError(localized(
                 "a branch cannot start before its parent's run begins: choose {time} or later",
-                "브랜치는 실행이 시작되기 전의 순간에서 만들 수 없습니다. {time} 이후의 순간을 고르세요.",
                 time=clock_text(self.begun_ns),
             ))
         if t_ns > self.now_ns:
-            raise ValueError(localized(
-                "a branch cannot start at a point that its parent has not reached yet",
-                "브랜치는 이미 지나온 순간에서만 만들 수 있습니다.",
-            ))
+            raise ValueError(localized("a branch cannot start at a point that its parent has not reached yet"))
 
     def attach(self, process: ProcessLink) -> None:
         self.process = process

@@ -143,8 +143,6 @@ class BranchStarter:
             branch.status.change("failed", localized(
                 "the run needed more than {size} of memory and was stopped. Create a branch from a moment before the "
                 "problem began, or start the server with a larger --run-memory",
-                "실행이 메모리를 {size} 넘게 써서 중지했습니다. 원인이 생기기 전 순간으로 돌아가 브랜치를 만들거나, "
-                "--run-memory 값을 늘려 서버를 시작하세요.",
                 size=format_bytes(most_bytes),
             ))
             return

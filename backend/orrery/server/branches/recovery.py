@@ -25,13 +25,9 @@ log = logging.getLogger("orrery.server.branches")
 TRIES = 5  # to replay a run, if its processes end before the step at which the first one has ended
 PAUSE_AT, GIVE_UP_AT = 4, 10  # ends in a row at about the same instant
 FORGET_S = 300.0  # a process that has lived longer begins a new row
-REPLAYED = localized(
-    "the run's process exited unexpectedly; the run was replayed and has resumed",
-    "실행의 프로세스가 예기치 않게 종료되어 실행을 다시 재현했습니다. 이어서 진행합니다.",
-)
+REPLAYED = localized("the run's process exited unexpectedly; the run was replayed and has resumed")
 REPLAYED_AFTER_HANG = localized(
     "the run's process stopped responding and was killed; the run was replayed and has resumed",
-    "실행의 프로세스가 응답하지 않아 종료하고 실행을 다시 재현했습니다. 이어서 진행합니다.",
 )
 
 
@@ -86,8 +82,6 @@ class Recovery:
         message = localized(
             "an action crashed the run, so the run has returned to {time} and is paused. The actions from that moment "
             "on were removed; a copy is in the file '{file}' in the run's folder",
-            "작업 때문에 실행이 비정상 종료되어 {time} 시점으로 돌아가 일시 정지했습니다. 그 시점부터의 작업은 "
-            "제거했으며, 사본은 실행 디렉터리의 {file} 파일에 있습니다.",
             time=clock_text(times_ns[kept]), file=folder.left_out.name,
         )
         log.warning("%s: %s.", folder.path, message)
@@ -101,7 +95,6 @@ class Recovery:
                 raise RunCallFailed(localized(
                     "the run's process crashed {count} times during replay; the run is still on disk, so try opening "
                     "it again later",
-                    "실행을 재현하다가 프로세스가 {count}번 종료되었습니다. 실행은 저장되어 있으니 나중에 여세요.",
                     count=TRIES,
                 ))
             return replayed
@@ -114,7 +107,6 @@ class Recovery:
         if self._ends >= GIVE_UP_AT:
             raise RunCallFailed(localized(
                 "the run's process always crashes at this point: create a branch from an earlier moment",
-                "이 순간마다 실행의 프로세스가 종료됩니다. 더 이른 순간에서 브랜치를 만드세요.",
             ))
         position = self._folder.position()
         if position is not None and self._ends >= PAUSE_AT:
@@ -123,7 +115,5 @@ class Recovery:
                 return localized(
                     "the run's process crashed several times around this point, so the run is paused with all its "
                     "actions intact. Press play to try again, or create a branch from an earlier moment",
-                    "이 무렵에 실행의 프로세스가 여러 번 종료되어 모든 작업을 유지한 채 일시 정지했습니다. "
-                    "재생해서 다시 시도하거나 더 이른 순간에서 브랜치를 만드세요.",
                 )
         return replayed

@@ -38,10 +38,7 @@ log = logging.getLogger("orrery.server.branches")
 MAX_BRANCHES = 64
 RELATIVES_AT_ONCE = 3  # that are replayed along with a stored run
 PROGRESS_EVERY_S = 0.25
-NO_MEMORY = localized(
-    "this machine does not have enough memory for another branch: close one first",
-    "이 컴퓨터의 메모리가 부족해 브랜치를 더 만들 수 없습니다. 먼저 하나를 닫으세요.",
-)
+NO_MEMORY = localized("this machine does not have enough memory for another branch: close one first")
 
 
 class NotReady(LookupError):
@@ -137,9 +134,7 @@ class RunManager:
     def known(self, branch_id: str) -> Branch:
         branch = self.branches.get(branch_id)
         if branch is None:
-            raise LookupError(localized(
-                "branch '{branch}' no longer exists", "브랜치 {branch}(은/는) 이제 없습니다.", branch=branch_id
-            ))
+            raise LookupError(localized("branch '{branch}' no longer exists", branch=branch_id))
         return branch
 
     def views(self) -> tuple[BranchView, ...]:
@@ -307,7 +302,7 @@ class RunManager:
         """Ends a branch; its run stays in the store. Its viewers change to the main branch."""
         branch = self.known(branch_id)
         if branch_id == MAIN:
-            raise ValueError(localized("the main branch cannot be closed", "main 브랜치는 닫을 수 없습니다."))
+            raise ValueError(localized("the main branch cannot be closed"))
         self._related.note_closed(branch)
         del self.branches[branch_id]
         self._end(branch)
@@ -353,8 +348,7 @@ class RunManager:
             self.remove(unused.id)
         if len(self.branches) >= self.most:
             raise ValueError(localized(
-                "the branch limit ({count}) has been reached: close a branch first",
-                "브랜치가 이미 {count}개입니다. 먼저 하나를 닫으세요.", count=self.most,
+                "the branch limit ({count}) has been reached: close a branch first", count=self.most,
             ))
         if not self._make_room():
             raise ValueError(NO_MEMORY)

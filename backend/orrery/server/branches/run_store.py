@@ -213,7 +213,6 @@ class RunStore:
         state = read_copy(path, _server_state)
         main.report(restored_from_copy(SERVER) if state is not None else localized(
             "the server's branch list was damaged: open the branches from the list of earlier runs",
-            "서버의 브랜치 목록이 손상되었습니다. 브랜치는 이전 실행 목록에서 여세요.",
         ))
         return state or ServerState(
             seed=main.header().run.seed, address=address, clients=MAIN,
@@ -249,9 +248,7 @@ class RunStore:
         """Deletes a run. Raises LookupError, or StoreError if a server shows it."""
         folder = self._find(run)
         if self.is_open(folder):
-            raise StoreError(localized(
-                "this run is open: close its branch first", "열려 있는 실행입니다. 먼저 그 브랜치를 닫으세요."
-            ))
+            raise StoreError(localized("this run is open: close its branch first"))
         self._remove(self._reserve(run))
 
     def trim(self) -> None:
@@ -317,15 +314,12 @@ class RunStore:
     def _find(self, run: str) -> RunFolder:
         folder = self._folder(run)
         if not RUN_ID.fullmatch(run) or not _has_header(folder.path):
-            raise LookupError(localized("there is no run '{run}'", "{run} 실행이 없습니다.", run=run))
+            raise LookupError(localized("there is no run '{run}'", run=run))
         return folder
 
     def _reserve(self, run: str) -> RunFolder:
         if not self._lock(self._find(run)):
-            raise StoreError(localized(
-                "this run is open on another Orrery server: close it there first",
-                "다른 Orrery 서버가 이 실행을 보여 주고 있습니다. 먼저 거기서 닫으세요.",
-            ))
+            raise StoreError(localized("this run is open on another Orrery server: close it there first"))
         return self._find(run)  # it may have been deleted meanwhile
 
     def _lock(self, folder: RunFolder) -> bool:
@@ -383,14 +377,10 @@ class RunStore:
         return False
 
 
-REMOVED = localized(
-    "its recording was removed to make room, and is rebuilt when you open the run",
-    "공간을 확보하려고 기록을 지웠습니다. 실행을 열면 기록을 다시 만듭니다.",
-)
+REMOVED = localized("its recording was removed to make room, and is rebuilt when you open the run")
 MAY_DIFFER = localized(
     "recorded with another release of Orrery: the recording is unchanged, but the run may behave differently when it "
     "resumes",
-    "다른 Orrery 버전에서 기록했습니다. 기록은 그대로 볼 수 있지만 이어서 실행하면 결과가 다를 수 있습니다.",
 )
 
 

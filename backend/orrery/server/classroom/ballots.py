@@ -36,24 +36,20 @@ class Ballot(BaseModel):
         ValueError."""
         votes = self.rounds[-1].votes
         if self.is_closed or round_number != len(self.rounds):
-            raise ValueError(localized("this vote is closed", "투표가 마감되었습니다."))
+            raise ValueError(localized("this vote is closed"))
         votes.pop(device, None)
         if voter not in votes and len(votes) >= MAX_VOTERS:
             raise ValueError(localized(
                 "{most} devices have already voted on this question: the presenter can reset its votes, and load a "
                 "class list so that each student has one vote",
-                "이 질문에는 이미 기기 {most}대가 투표했습니다. 발표자가 투표를 초기화하고 수강생 명단을 불러오면 "
-                "학생마다 한 표씩 투표할 수 있습니다.", most=MAX_VOTERS,
+                most=MAX_VOTERS,
             ))
         votes[voter] = option
 
     def again(self) -> None:
         """Begins the next round. Raises ValueError."""
         if len(self.rounds) >= MAX_ROUNDS:
-            raise ValueError(localized(
-                "the class has already voted twice: reset the votes to start over",
-                "이미 두 번 투표했습니다. 처음부터 하려면 투표를 초기화하세요.",
-            ))
+            raise ValueError(localized("the class has already voted twice: reset the votes to start over"))
         self.rounds.append(VotingRound())
         self.is_closed = False
 

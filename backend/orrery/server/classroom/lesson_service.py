@@ -29,7 +29,6 @@ log = logging.getLogger("orrery.server.classroom")
 FOLLOW_AFTER_S = 1.0  # a presenter who pages through the steps needs no live copy of each
 WITHHELD = localized(
     "the class has not reached this part of the lesson: follow the presenter, or come back to this part afterwards",
-    "수업에서 아직 다루지 않은 부분입니다. 발표자를 따라가거나 수업이 끝난 뒤에 혼자 공부하세요.",
 )
 
 
@@ -185,8 +184,7 @@ class LessonService:
             tried = position.RowTried(place, row, results, lasted_s=lasted_s)
         except Refusal as refusal:
             tried = position.RowTried(place, row, problem=words(localized(
-                "this row could not be tested: {reason}", "이 행을 시험하지 못했습니다: {reason}",
-                reason=refusal.message,
+                "this row could not be tested: {reason}", reason=refusal.message,
             )))
         self._apply(tried)
         await self.save()

@@ -39,13 +39,11 @@ class LessonLibrary:
             return scene_lesson(lesson_id.removeprefix(SCENE_PREFIX))
         found = built_in(lesson_id).lesson if lesson_id in BUILT_IN else self.all().get(lesson_id)
         if found is None and lesson_id in (*self.own_exams(), *exam_names()):
-            raise ValueError(localized(
-                "this is an exam: start it under Exercises", "시험입니다. 실습 목록에서 시작하세요."
-            ))
+            raise ValueError(localized("this is an exam: start it under Exercises"))
         if found is None and lesson_id in self.courses():
-            raise ValueError(localized("this is a course: open it under Course", "코스입니다. 코스 화면에서 여세요."))
+            raise ValueError(localized("this is a course: open it under Course"))
         if found is None:
-            raise ValueError(localized("there is no lesson '{name}'", "{name} 수업이 없습니다.", name=lesson_id))
+            raise ValueError(localized("there is no lesson '{name}'", name=lesson_id))
         return found
 
     def add(self, lesson: Lesson) -> str:

@@ -24,7 +24,7 @@ from orrery.server.classroom.ballots import MAX_VOTERS, Ballot
 from orrery.server.classroom.teaching import ClassroomState, Detour, Showing, Teaching
 from orrery.teaching.lessons.outline import LinkTarget, Section
 
-NOT_NOW = localized("that is not possible at this step of the lesson", "수업의 이 단계에서는 할 수 없습니다.")
+NOT_NOW = localized("that is not possible at this step of the lesson")
 
 Results = dict[str, tuple[bool, ...]]
 
@@ -115,7 +115,7 @@ def apply(state: ClassroomState, command: Command, now_s: float) -> list[Effect]
         return _start(state, command)
     teaching = state.teaching
     if teaching is None:
-        raise ValueError(localized("no lesson is being taught", "진행 중인 수업이 없습니다."))
+        raise ValueError(localized("no lesson is being taught"))
     if isinstance(command, LessonRequest):
         if command.action == "end" or (command.action == "next" and teaching.showing.is_over):
             state.end_lesson()
@@ -136,7 +136,7 @@ def _start(state: ClassroomState, start: StartLesson) -> list[Effect]:
     link, outline = LinkTarget(_start_of_part(teaching, start.part)), teaching.outline
     if start.step is not None:
         if start.step >= len(outline.links[start.part]):
-            raise ValueError(localized("this part has no such step", "이 부분에 그런 단계가 없습니다."))
+            raise ValueError(localized("this part has no such step"))
         link = outline.links[start.part][start.step]
     state.end_lesson()
     state.teaching = teaching
@@ -262,7 +262,7 @@ def _try(teaching: Teaching, row: int) -> list[Effect]:
 def _vote(teaching: Teaching, vote: Vote) -> None:
     question, asked = teaching.caption.placed.step.question, vote.asked
     if question is None or teaching.caption.kind != "question" or teaching.caption.placed.place != asked.question:
-        raise ValueError(localized("this question is closed", "이미 지나간 질문입니다."))
+        raise ValueError(localized("this question is closed"))
     if asked.option >= len(question.options):
         raise ValueError(NOT_NOW)
     teaching.ballot.cast(vote.voter, asked.round, asked.option, vote.device)
@@ -295,7 +295,7 @@ def _answer(teaching: Teaching, answer: Ready | Failed | Played | WentLive | Row
 
 def _start_of_part(teaching: Teaching, part: int) -> int:
     if part >= len(teaching.lesson.parts):
-        raise ValueError(localized("the lesson has no such part", "수업에 그런 부분이 없습니다."))
+        raise ValueError(localized("the lesson has no such part"))
     return teaching.outline.start_of_part(part)
 
 

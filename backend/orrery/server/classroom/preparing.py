@@ -28,18 +28,11 @@ WAITED_FOR = 2  # further ones
 MOST_KNOWN = 5_000  # sections that pages can ask for
 MOST_IN_MEMORY = 24
 LONGEST_STEP_S = 180.0
-UNKNOWN = localized(
-    "this part of the lesson is no longer on the server: open the lesson again",
-    "서버에 수업의 이 부분이 더 이상 없습니다. 수업을 다시 여세요.",
-)
-NO_STEP = localized("the section has no such step", "구간에 그런 단계가 없습니다.")
-TOO_SLOW = localized(
-    "preparing the cluster took longer than {limit} seconds", "클러스터가 {limit}초 안에 준비되지 않았습니다",
-    limit=round(LONGEST_STEP_S),
-)
+UNKNOWN = localized("this part of the lesson is no longer on the server: open the lesson again")
+NO_STEP = localized("the section has no such step")
+TOO_SLOW = localized("preparing the cluster took longer than {limit} seconds", limit=round(LONGEST_STEP_S))
 INTERRUPTED = localized(
     "the preparation stopped unexpectedly and may have run out of memory; return to this step to try again",
-    "준비하던 프로세스가 종료되었습니다. 메모리가 부족했을 수 있습니다. 이 단계로 다시 이동하면 한 번 더 시도합니다",
 )
 
 

@@ -13,10 +13,7 @@ from orrery.server.classroom.teaching import ClassroomState
 from orrery.teaching.lessons.format import Lesson
 from orrery.teaching.lessons.outline import Outline
 
-NOT_RELEASED = localized(
-    "this lesson has not been released yet: wait until your lecturer has taught or released it",
-    "아직 공개되지 않은 수업입니다. 강사가 수업을 마치거나 공개할 때까지 기다리세요.",
-)
+NOT_RELEASED = localized("this lesson has not been released yet: wait until your lecturer has taught or released it")
 
 
 class LessonReleases:
@@ -42,7 +39,6 @@ class LessonReleases:
             self._library.find(lesson_id)
             raise ValueError(localized(
                 "this lesson is always open: only your own lessons in a class can be released or withdrawn",
-                "항상 공개되는 수업입니다. --class로 시작한 서버에서 직접 만든 수업만 공개 여부를 바꿀 수 있습니다.",
             ))
         others = [each for each in self._state.released if each != lesson_id]
         self._state.released = [*others, lesson_id] if is_released else others

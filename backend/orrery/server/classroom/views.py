@@ -17,7 +17,7 @@ from orrery.server.classroom.script import detours_of, lesson_view, question_of,
 from orrery.server.classroom.teaching import Teaching
 from orrery.teaching.lessons.outline import Section
 
-LIVE = localized("The live cluster", "라이브 클러스터")
+LIVE = localized("The live cluster")
 
 
 def class_view(teaching: Teaching, key_of: Callable[[Section], str], copy_id: str) -> PlayingLesson:

@@ -122,10 +122,7 @@ class RayMachine(RunProcesses):
         if known != release():
             raise RunLost(differs(name, known))
         if not has_room:
-            raise RunLost(localized(
-                "no machine has enough memory for another branch: close one first",
-                "컴퓨터들의 메모리가 부족해 브랜치를 더 만들 수 없습니다. 먼저 하나를 닫으세요.",
-            ))
+            raise RunLost(localized("no machine has enough memory for another branch: close one first"))
         if self._receiving is None:
             self._receiving = asyncio.ensure_future(self._receive())
         return await super().start()
@@ -139,8 +136,7 @@ class RayMachine(RunProcesses):
         except self._ray.exceptions.RayError:
             self._lose()
             raise RunLost(localized(
-                "the machine {name} cannot be reached or does not have Orrery installed",
-                "{name} 컴퓨터에 연결할 수 없거나 Orrery가 설치되어 있지 않습니다.", name=self.name,
+                "the machine {name} cannot be reached or does not have Orrery installed", name=self.name,
             )) from None
 
     def send(self, number: int, data: bytes | None) -> None:
@@ -225,9 +221,7 @@ class ClusterProcesses(RunProcesses):
         self._failed_s: dict[str, float] = {}  # when a run could not be started there
 
     async def start(self) -> ProcessLink:
-        problem = RunLost(localized(
-            "the Ray cluster has no machine with a CPU", "Ray 클러스터에 CPU가 있는 컴퓨터가 없습니다."
-        ))
+        problem = RunLost(localized("the Ray cluster has no machine with a CPU"))
         await self._find()
         for known in sorted(self._machines, key=self._preference):
             machine = self._machines[known]

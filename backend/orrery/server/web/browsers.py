@@ -34,12 +34,9 @@ def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: 
         if not attempts.are_allowed:  # a task has the hints, and a report changes the roster
             raise Refusal(422, localized(
                 "this server runs all clusters itself: reload the page, or start the server with --in-browser",
-                "이 서버는 모든 클러스터를 직접 실행합니다. 새로 고치거나 서버를 --in-browser 옵션으로 시작하세요.",
             ))
         if not (student := owner_for(person_of(request))):
-            raise Refusal(403, localized(
-                "the presenter's clusters run on the server", "발표자의 클러스터는 서버에서 실행됩니다."
-            ), "role")
+            raise Refusal(403, localized("the presenter's clusters run on the server"), "role")
         return student
 
     @api.post("/browser/task")

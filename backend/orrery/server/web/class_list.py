@@ -43,7 +43,6 @@ def add(api: APIRouter, lessons: LessonService, exercises: ExerciseService, exam
             problem=words(localized(
                 "The latest changes are not saved: {problem}. They will be saved as soon as the server can write to "
                 "its disk.",
-                "마지막 변경 사항이 저장되지 않았습니다: {problem}. 서버의 디스크에 쓸 수 있게 되면 바로 저장합니다.",
                 problem=problem,
             )) if problem else None,
         )
@@ -106,7 +105,6 @@ def add(api: APIRouter, lessons: LessonService, exercises: ExerciseService, exam
         if asked.is_open and asked.exam in catalogue.earlier_exams:
             raise ValueError(localized(
                 "only the results of this exam are stored: to hold the exam again, open the exam's lesson file",
-                "결과를 보기 위해 남겨 둔 시험입니다. 다시 치르려면 그 시험 파일을 여세요.",
             ))
         lessons.file.state.set_open(asked.exam, asked.is_open)
         if not asked.is_open:

@@ -96,8 +96,7 @@ class _LessonNews:
                 problem = words(localized(
                     "The lesson and its votes cannot be saved and would be lost in a crash: {problem}. They will be "
                     "saved as soon as the disk is writable again.",
-                    "수업과 투표를 저장할 수 없어 서버가 죽으면 사라집니다: {problem}. 디스크에 쓸 수 있게 되면 바로 "
-                    "저장합니다.", problem=lessons.file.problem,
+                    problem=lessons.file.problem,
                 ))
                 playing = playing.model_copy(update={"problem": problem})
         return LessonState(playing=playing)

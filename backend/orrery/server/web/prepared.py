@@ -25,10 +25,7 @@ from orrery.teaching.lessons.outline import Outline, file_section
 from orrery.teaching.lessons.reading import read
 
 MOST_COPIES = 3  # for pages that play a lesson by themselves, unless more are in use
-BEING_TAUGHT = localized(
-    "this lesson is being taught now: follow the presenter, and study it on your own afterwards",
-    "지금 진행 중인 수업입니다. 발표자를 따라가고, 수업이 끝난 뒤에 혼자 공부하세요.",
-)
+BEING_TAUGHT = localized("this lesson is being taught now: follow the presenter, and study it on your own afterwards")
 
 
 def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:

@@ -1,6 +1,6 @@
 """What must hold in a group of members: Raft's five properties, and the rules for its driver.
 
-    ElectionSafety ... StateMachineSafety    the paper's figure 3 (`orrery.raft.checkers`)
+    ElectionSafety ... StateMachineSafety    the paper's figure 3 (`orrery.etcd.raft_checkers`)
     DurableResponse     what a member answers is on its disk: a granted vote, accepted entries
     OneVote             a member gives one vote in a term, to itself or another, and does not forget it
     CommitQuorum        an entry that is applied for the first time is on the disks of a majority of the voters
@@ -18,7 +18,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple, Protocol
 
-from orrery.raft.checkers import RaftCheckers, SeenEntry
+from orrery.etcd.raft_checkers import RaftCheckers, SeenEntry
 from orrery.raft.entries import Entry
 from orrery.raft.membership import ConfChange
 from orrery.raft.messages import AppendEntriesResponse, VoteRequest, VoteResponse

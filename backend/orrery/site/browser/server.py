@@ -136,6 +136,4 @@ def _no_kubeconfig(name: str, branch: str) -> str:
     raise Refusal(404, localized(
         "this cluster runs in your browser, where your own kubectl cannot reach it: use the page's terminal. "
         "Alternatively, install Orrery, start 'orrery serve' and open your run or hand-in there",
-        "이 클러스터는 브라우저 안에서 실행되어 내 kubectl로는 접속할 수 없습니다. 페이지의 터미널을 쓰거나, Orrery를 "
-        "설치해 orrery serve로 시작한 뒤 실행이나 제출 파일을 여세요.",
     ))

@@ -32,7 +32,7 @@ ONLY_ON_A_MACHINE = (
     "bench", "cli", "server/remote", "site/build", "static", "server/web/etcd", "server/web/openapi",
     "server/web/streams", "server/web/manual", PACKAGED,
 )
-NOT_NEEDED = (".pyi", ".typed", ".md")
+NOT_NEEDED = (".pyi", ".typed", ".md", ".po")
 NEVER_USED = (
     "bin/", "charset_normalizer/cli/",
     "pydantic/v1/",  # FastAPI would import it, only to see that no model is of that version

@@ -74,37 +74,29 @@ def _differences(now: Inventory, intact: Sequence[Inventory]) -> Iterator[tuple[
     for thing, values in now.items():
         expected = [each[thing] for each in intact if thing in each]
         if (expected or thing.startswith(_SETTINGS)) and values not in expected:
-            yield thing, localized(
-                "{thing} is not in the state that this chapter expects.",
-                "{thing}의 내용이 이 장에서 예상한 것과 다릅니다.", thing=_subject(thing),
-            )
+            yield thing, localized("{thing} is not in the state that this chapter expects.", thing=_subject(thing))
 
 
 def _lost(thing: str) -> str:
     host, _, program = _name(thing).partition("/")
     if thing.startswith(MACHINE):
-        return localized("The machine `{host}` is down.", "`{host}` 머신이 꺼져 있습니다.", host=host)
+        return localized("The machine `{host}` is down.", host=host)
     if thing.startswith(PROGRAM):
-        return localized(
-            "`{program}` is not running on `{host}`.", "`{host}`에서 `{program}` 프로그램이 동작하지 않습니다.",
-            program=program, host=host,
-        )
+        return localized("`{program}` is not running on `{host}`.", program=program, host=host)
     if thing.startswith(FILE):
-        return localized("The file `{name}` is missing.", "`{name}` 파일이 없어졌습니다.", name=_name(thing))
-    return localized("{thing} has been deleted.", "{thing}가 삭제되었습니다.", thing=_subject(thing))
+        return localized("The file `{name}` is missing.", name=_name(thing))
+    return localized("{thing} has been deleted.", thing=_subject(thing))
 
 
 def _added(thing: str) -> str:
-    return localized(
-        "{thing} is not expected at this point.", "{thing}는 이 시점에 없어야 합니다.", thing=_subject(thing)
-    )
+    return localized("{thing} is not expected at this point.", thing=_subject(thing))
 
 
 def _subject(thing: str) -> str:
     kind, name = thing.partition(" ")[0], _name(thing)
     if kind == FILE:
-        return localized("The file `{name}`", "`{name}` 파일", name=name)
-    return localized("The {kind} `{name}`", "`{name}` {kind} 오브젝트", kind=kind, name=name)
+        return localized("The file `{name}`", name=name)
+    return localized("The {kind} `{name}`", kind=kind, name=name)
 
 
 def _name(thing: str) -> str:

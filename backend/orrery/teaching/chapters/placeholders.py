@@ -28,12 +28,8 @@ def left_in_line(line: str, among: Collection[str], is_change: bool) -> Words | 
     if _SEARCHES.search(line) or not (word := _first(line, among)):
         return None
     return words(localized(
-        "`{word}` is a placeholder. Press **Undo**, and then run the command again with the real value.",
-        "`{word}` 부분은 빈칸 표시입니다. **되돌리기**를 누른 뒤 실제 값을 넣고 다시 실행하세요.", word=word,
-    ) if is_change else localized(
-        "`{word}` is a placeholder. Run the command again with the real value.",
-        "`{word}` 부분은 빈칸 표시입니다. 실제 값을 넣고 다시 실행하세요.", word=word,
-    ))
+        "`{word}` is a placeholder. Press **Undo**, and then run the command again with the real value.", word=word,
+    ) if is_change else localized("`{word}` is a placeholder. Run the command again with the real value.", word=word))
 
 
 def left_in_files(files: Mapping[str, str], among: Collection[str]) -> Words | None:
@@ -41,7 +37,6 @@ def left_in_files(files: Mapping[str, str], among: Collection[str]) -> Words | N
         if word := _first(text, among):
             return words(localized(
                 "`{file}` still contains the placeholder `{word}`. Replace it with the real value.",
-                "`{file}` 파일에 빈칸 표시인 `{word}` 부분이 남아 있습니다. 실제 값으로 바꾸세요.",
                 file=name.replace("`", "'")[:80], word=word,
             ))
     return None

@@ -105,19 +105,14 @@ def _play(observed: int, written: Collection[ObjectKey], session: int, typed: in
 
 def _unnamed_cause(action: str) -> str:
     if not action:
-        return localized(
-            "The cluster is no longer in the state that this chapter expects.",
-            "클러스터가 이 장에서 예상한 상태가 아닙니다.",
-        )
+        return localized("The cluster is no longer in the state that this chapter expects.")
     return localized(
         "Something that this chapter needs has changed, possibly because of `{action}`.",
-        "이 장에 필요한 무언가가 바뀌었습니다. `{action}` 때문일 수 있습니다.", action=action.replace("`", "'"),
+        action=action.replace("`", "'"),
     )
 
 
 def _effect(failed: int, current: int) -> str:
     if failed == current:
-        return localized("This step will not work as written.", "이 단계는 안내대로 진행할 수 없습니다.")
-    return localized(
-        "Step {number} will not work as written.", "{number}단계는 안내대로 진행할 수 없습니다.", number=failed + 1
-    )
+        return localized("This step will not work as written.")
+    return localized("Step {number} will not work as written.", number=failed + 1)

@@ -77,16 +77,13 @@ class ExerciseRun:
     def begun_attempt(self) -> ExerciseAttempt:
         """Returns the attempt. Raises ValueError if there is none."""
         if self.attempt is None:
-            raise ValueError(localized(
-                "this run has no exercise: start one under Exercises",
-                "이 실행에는 실습이 없습니다. 실습 목록에서 하나를 시작하세요.",
-            ))
+            raise ValueError(localized("this run has no exercise: start one under Exercises"))
         return self.attempt
 
     def begun_chapter(self) -> ChapterAttempt:
         """Returns the attempt. Raises ValueError unless it is one at a chapter."""
         if not isinstance(attempt := self.begun_attempt(), ChapterAttempt):
-            raise ValueError(localized("this exercise has no steps", "이 실습에는 단계가 없습니다."))
+            raise ValueError(localized("this exercise has no steps"))
         return attempt
 
     def help(self, hints: Iterable[int] = (), aids: Iterable[Aid] = (), earlier: int = 0) -> None:
@@ -134,5 +131,5 @@ class ExerciseRun:
         if self.attempt is None:
             return
         if kind in (BEGIN, FORGET):
-            raise ValueError(localized("this run already has an exercise", "이 실행에는 이미 실습이 있습니다."))
+            raise ValueError(localized("this run already has an exercise"))
         refuse_shortcut(kind, payload, self.attempt.allowed)

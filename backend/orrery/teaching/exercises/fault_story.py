@@ -12,7 +12,7 @@ from orrery.run.narration.flows.lines import joined, story_of
 from orrery.run.simulation import Simulation
 from orrery.run.words.names import YOU
 
-SOMEBODY = localized("Somebody", "누군가")
+SOMEBODY = localized("Somebody")
 LONGEST_COMMAND = 160
 _PROBES = ("startup", "readiness")
 

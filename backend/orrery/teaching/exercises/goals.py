@@ -39,7 +39,7 @@ class TrialOutcome(Model):
 def found_for(observer: Observer, goal: Goal) -> Words:
     """What the goal's check has found: its own text, or else the values that the condition reads."""
     if (name := _missing_object(observer, goal)) is not None:
-        return words(localized("{object} does not exist", "{object} 오브젝트가 없음", object=name))
+        return words(localized("{object} does not exist", object=name))
     if goal.found is not None:
         return filled(observer, goal.found)
     names = [name for name in dict.fromkeys(_VARIABLE.findall(goal.check)) if not name.startswith("saved")]

@@ -112,15 +112,12 @@ def parse_hand_in(text: str) -> tuple[HandIn, dict[str, object]]:
         document = _json_of(text if "{" in text else inflated("".join(text.rpartition("/")[2].split())))
         return HandIn.model_validate(document), document
     except RunError:
-        reason: str = localized("it is neither JSON nor a complete link", "JSON도, 온전한 링크도 아닙니다")
+        reason: str = localized("it is neither JSON nor a complete link")
     except DocumentError as error:
         reason = error.args[0]
     except ValidationError as error:
         reason = first_error(error)
-    raise RunError(localized(
-        "this is not a hand-in, or it is damaged: {reason}", "제출 파일이 아니거나 손상되었습니다: {reason}",
-        reason=reason,
-    ))
+    raise RunError(localized("this is not a hand-in, or it is damaged: {reason}", reason=reason))
 
 
 def _json_of(data: str | bytes) -> Any:

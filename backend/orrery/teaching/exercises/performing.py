@@ -67,7 +67,7 @@ class Performer:
             end_ns = self.kernel.now_ns + step.limit_ns
             while not step.until(self):
                 if self.kernel.now_ns >= end_ns:
-                    raise StepFailed(step.late or localized("this took too long", "너무 오래 걸렸습니다"))
+                    raise StepFailed(step.late or localized("this took too long"))
                 self.kernel.run_for(CHECK_EVERY_NS)
                 yield
         elif (check := getattr(step, "check", None)) is not None:

@@ -36,8 +36,7 @@ def public_tasks_warning(lesson: Lesson) -> str:
     return localized(
         "This exam uses built-in tasks, whose solutions are public in every copy of Orrery: {tasks}. For a graded "
         "exam, write your own tasks.",
-        "이 시험의 기본 제공 과제는 풀이가 모든 Orrery에 공개되어 있습니다: {tasks}. 성적에 반영할 시험이라면 과제를 "
-        "직접 작성하세요.", tasks=", ".join(public),
+        tasks=", ".join(public),
     ) if public else ""
 
 

@@ -11,18 +11,9 @@ from orrery.run.actions.workers import ADD_WORKER, REMOVE_WORKER
 
 SIMULATOR_INPUTS = ("chaos", "repeat", "etcd-join", "raft-timing", ADD_WORKER, REMOVE_WORKER)
 _WHY_NOT: Mapping[Shortcut, str] = {
-    "repair": localized(
-        "Repair is off in this exercise: use kubectl or the terminal, as you would on a real cluster",
-        "이 실습에서는 복구 버튼을 쓸 수 없습니다. 실제 클러스터에서처럼 kubectl이나 터미널을 쓰세요.",
-    ),
-    "faults": localized(
-        "faults and simulator settings are disabled until this exercise is solved",
-        "이 실습을 풀기 전에는 장애 주입과 시뮬레이터 설정을 쓸 수 없습니다.",
-    ),
-    "images": localized(
-        "images cannot be defined until this exercise is solved: use an image from the registry",
-        "이 실습을 풀기 전에는 이미지를 정의할 수 없습니다. 레지스트리에 있는 이미지를 쓰세요.",
-    ),
+    "repair": localized("Repair is off in this exercise: use kubectl or the terminal, as you would on a real cluster"),
+    "faults": localized("faults and simulator settings are disabled until this exercise is solved"),
+    "images": localized("images cannot be defined until this exercise is solved: use an image from the registry"),
 }
 
 

@@ -30,7 +30,6 @@ from orrery.teaching.lessons.format import Goal
 GIVEN_UP = localized(
     "This could not be checked: the copy of the cluster needed too much time or memory. It will be checked again "
     "after your next change.",
-    "클러스터 복사본에 시간이나 메모리가 너무 많이 들어 확인하지 못했습니다. 다음에 무언가를 바꾸면 다시 확인합니다.",
 )
 
 

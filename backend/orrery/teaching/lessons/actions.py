@@ -39,7 +39,7 @@ def steps_of(action: LessonAction, place: str, *, may_fail: bool = False) -> tup
         return (sent,)
     answered = Wait(place, lambda run: run.notes["is_over"](), limit_ns, brisk=True, late=localized(
         "this did not finish within {limit} (add 'background: true' for a command that keeps running)",
-        "{limit} 안에 끝나지 않았습니다(계속 실행되는 명령에는 'background: true'를 추가하세요)", limit=action.within,
+        limit=action.within,
     ))
     return (sent, answered) if may_fail or action.may_fail else (sent, answered, Expect(place, _has_succeeded))
 
@@ -50,9 +50,7 @@ def explained(work: Callable[[SceneRun], Any]) -> Callable[[SceneRun], Any]:
         try:
             return work(run)
         except CelError as error:
-            raise StepFailed(localized(
-                "an expression cannot be evaluated: {error}", "식을 계산할 수 없습니다: {error}", error=str(error)
-            )) from None
+            raise StepFailed(localized("an expression cannot be evaluated: {error}", error=str(error))) from None
         except ValueError as error:
             raise StepFailed(error_message(error)) from None
 
@@ -67,17 +65,14 @@ def _waiting(what: str, place: str, within: str) -> tuple[Step, ...]:
             Wait(place, lambda run: run.kernel.now_ns >= run.notes["until_ns"], span_ns + MINUTE, brisk=True),
         )
 
-    late = localized(
-        "this condition was not met within {limit}: {condition}", "{limit} 안에 참이 되지 않았습니다: {condition}",
-        limit=within, condition=what,
-    )
+    late = localized("this condition was not met within {limit}: {condition}", limit=within, condition=what)
     holds = explained(lambda run: observer_of(run).holds_yet(what))
     return (Wait(place, holds, duration_setting(within) or 0, brisk=True, late=late),)
 
 
 def _expect(run: SceneRun, condition: str) -> bool:
     if not observer_of(run).holds(condition):
-        raise StepFailed(localized("this is not true: {condition}", "참이 아닙니다: {condition}", condition=condition))
+        raise StepFailed(localized("this is not true: {condition}", condition=condition))
     return True
 
 
@@ -98,7 +93,7 @@ def _fault(run: SceneRun, action: LessonAction) -> None:
     names = [f"{host}/{name}" for host in hosts for name in hosts[host].processes] if key == "component" else hosts
     found = [name for name in names if fnmatchcase(name, pattern)]
     if not found:
-        raise StepFailed(localized("nothing matches {pattern}", "{pattern}에 맞는 것이 없습니다", pattern=pattern))
+        raise StepFailed(localized("nothing matches {pattern}", pattern=pattern))
     for name in found:
         run.actions.fault(str(action.fault), **{**arguments, key: name})
 
@@ -139,7 +134,6 @@ def _has_succeeded(run: SceneRun) -> bool:
     if not last["ok"]:
         raise StepFailed(localized(
             "this action failed (add 'mayFail: true' if that is intended): {output}",
-            "실패했습니다(의도한 것이면 'mayFail: true'를 추가하세요): {output}",
             output=" ".join(last["output"].split())[-SHOWN_OF_ERROR:],
         ))
     return True

@@ -90,7 +90,6 @@ def _limited(wait: Wait, cpu_s: Callable[[], float]) -> Wait:
         elif cpu_s() > end_s:
             raise StepFailed(localized(
                 "simulating this takes more than {seconds} seconds of real time: use fewer Pods or a shorter wait",
-                "이 단계를 시뮬레이션하는 데 실제 시간으로 {seconds}초가 넘게 걸립니다. Pod 수나 대기 시간을 줄이세요",
                 seconds=round(LONGEST_STEP_S),
             ))
         return wait.until(run)
@@ -165,7 +164,7 @@ def mistakes_of(trial: LessonTrial, by_seed: dict[int, SceneProgress]) -> Iterat
             for at, option in enumerate(question.options):
                 if not first[at] and option.why is None:
                     yield f"{placed.place}.question.options[{at}]", localized(
-                        "a wrong option needs an explanation in 'why'", "틀린 선택지이므로 'why'가 필요합니다"
+                        "a wrong option needs an explanation in 'why'"
                     )
 
 

@@ -35,9 +35,7 @@ def focus_of(run: SceneRun, text: str, chosen: Sequence[str]) -> SceneFocus:
     paths = {path: line for each in locate_documents(text, every_line=True) for path, line in each.lines.items()}
     for path in chosen:
         if path not in paths:
-            raise StepFailed(localized(
-                "the cluster file has no key {path}", "클러스터 파일에 {path} 키가 없습니다", path=path
-            ))
+            raise StepFailed(localized("the cluster file has no key {path}", path=path))
     things: list[dict[str, None]] = [{} for _ in lines]
     selected = {line for path, line in paths.items() if any(_is_within(path, each) for each in chosen)}
     for leaf, line in paths.items():

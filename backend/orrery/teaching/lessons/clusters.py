@@ -30,7 +30,4 @@ def cluster_of(source: str | dict[str, Any]) -> ClusterConfig:
 
 def check_cluster(source: str | dict[str, Any]) -> None:
     if len(cluster_of(source).workers) > MAX_WORKERS:
-        raise ValueError(localized(
-            "a lesson's cluster can have at most {most} workers", "수업의 클러스터는 워커가 {most}개까지입니다",
-            most=MAX_WORKERS,
-        ))
+        raise ValueError(localized("a lesson's cluster can have at most {most} workers", most=MAX_WORKERS))

@@ -27,8 +27,7 @@ def filled(observer: Observer, text: Text | None) -> Words:
 
 def not_checked(error: Exception) -> Words:
     return words(localized(
-        "This could not be checked because of a mistake in the exercise: {error}",
-        "실습 파일의 오류로 확인하지 못했습니다: {error}", error=str(error)[:LONGEST_VALUE],
+        "This could not be checked because of a mistake in the exercise: {error}", error=str(error)[:LONGEST_VALUE],
     ))
 
 

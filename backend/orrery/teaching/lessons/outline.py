@@ -29,7 +29,7 @@ from orrery.teaching.scenes.scene import Say
 
 SHOWN_KEYS = set(Shown.model_fields)
 SCENE_PREFIX = "scene-"  # of the id of a lesson that is one scene
-BOOTED = localized("This cluster was booted from the edited file.", "수정한 파일로 부팅한 클러스터입니다.")
+BOOTED = localized("This cluster was booted from the edited file.")
 
 
 class PlacedStep(BaseModel):
@@ -122,7 +122,7 @@ class LinkTarget(NamedTuple):
 def scene_named(scene_id: str) -> Scene:
     """The scene with this id. Raises ValueError."""
     if scene_id not in SCENES and scene_id not in MERGED:
-        raise ValueError(localized("there is no scene '{scene}'", "{scene} 장면이 없습니다.", scene=scene_id))
+        raise ValueError(localized("there is no scene '{scene}'", scene=scene_id))
     return SCENES[MERGED.get(scene_id, scene_id)]
 
 
@@ -211,7 +211,7 @@ class Outline:
                 links += [LinkTarget(following, len(self.detours), number) for number in numbers]
                 self.detours.append(OwnDetour(at, section))
         if part.summary:
-            say = localized("Summary of part {number}", "{number}부 요약", number=at + 1)
+            say = localized("Summary of part {number}", number=at + 1)
             add_step("summary", _step(Shown(show="summary"), _text(words(say)), ()))
         self.links.append([link._replace(at=min(link.at, len(self.captions) - 1)) for link in links])
 

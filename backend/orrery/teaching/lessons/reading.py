@@ -45,10 +45,7 @@ MOST_MISTAKES = 20
 _CUT_TEXT = re.compile(r"""[ -]*(say|ask|text|why|notes|explanation|task|then|title|en|ko): +[^ "'|>{#].*\S #\S""")
 _PASTED_INDENT = re.compile(r" *[\u00a0\u3000][\s-]*\w+:")
 VAGUE = ("_type", "too_short")  # errors of pydantic that may only follow from one further down
-_NO_TIME = localized(
-    "write a duration such as 500ms, 30s or 2m, up to {most}m", "500ms, 30s, 2m처럼 시간을 쓰세요. {most}m까지입니다",
-    most=LONGEST_WAIT_NS // MINUTE,
-)
+_NO_TIME = localized("write a duration such as 500ms, 30s or 2m, up to {most}m", most=LONGEST_WAIT_NS // MINUTE)
 
 
 class Mistake(NamedTuple):
@@ -59,7 +56,7 @@ class Mistake(NamedTuple):
     def sentence(self) -> str:
         if not self.line:
             return self.text
-        return localized("line {line}: {mistake}", "{line}번째 줄: {mistake}", line=self.line, mistake=self.text)
+        return localized("line {line}: {mistake}", line=self.line, mistake=self.text)
 
 
 class LessonError(ValueError):
@@ -113,8 +110,6 @@ def _parsed(text: str, folder: Path | None) -> LessonFile:
         raise LessonError(Mistake(0, localized(
             "this release cannot read the file as a lesson: the file must be a single document with 'format: "
             "lesson/1' or 'format: exercise/1'",
-            "이 릴리스가 읽을 수 있는 수업이 아닙니다. 'format: lesson/1'이나 'format: exercise/1'이 있는 문서 "
-            "하나여야 합니다",
         )))
     lines = found[0].lines
     if written["format"] == "exercise/1":
@@ -138,8 +133,7 @@ def _with_advice(error: DocumentError) -> str:
     if not re.search("expected ',' or|the tag !|mapping values are not|cannot start any token", str(error)):
         return error_message(error)
     return localized(
-        "{error}. If the value is text or a condition, put it in double quotes",
-        "{error}. 그 자리에 글이나 조건을 썼다면 큰따옴표로 감싸세요", error=error_message(error),
+        "{error}. If the value is text or a condition, put it in double quotes", error=error_message(error),
     )
 
 
@@ -148,12 +142,9 @@ def _cut_texts(text: str) -> Iterator[Mistake]:
         if _PASTED_INDENT.match(line):
             yield Mistake(number, localized(
                 "this line is indented with non-breaking or full-width spaces: replace them with ordinary spaces",
-                "들여쓰기에 줄 바꿈 없는 공백이나 전각 공백이 있습니다. 보통 공백으로 바꾸세요",
             ))
         elif _CUT_TEXT.match(line):
-            yield Mistake(number, localized(
-                "YAML cuts this text off at ' #': put it in quotes", "YAML은 ' #'에서 글을 끝냅니다. 따옴표로 감싸세요"
-            ))
+            yield Mistake(number, localized("YAML cuts this text off at ' #': put it in quotes"))
 
 
 def _at(lines: Mapping[str, int], place: str, text: str) -> Mistake:
@@ -181,7 +172,6 @@ class _Files:
         if self._size > MAX_BYTES:
             raise LessonError(_at(self._lines, place, localized(
                 "the lesson is larger than 1 MiB once its files and YAML aliases are expanded: split it",
-                "파일과 별칭을 합치면 수업이 1 MiB보다 큽니다. 나누세요",
             )))
         if isinstance(value, dict):
             self._size += sum(map(len, value))
@@ -191,7 +181,7 @@ class _Files:
     def _exercise(self, name: str, place: str) -> Any:
         built_in = {path.stem: path for path in EXERCISES.glob("*.yaml")}
         if name not in built_in and "." not in name:
-            text = localized("there is no exercise '{name}'", "'{name}' 실습이 없습니다", name=name[:80])
+            text = localized("there is no exercise '{name}'", name=name[:80])
             raise LessonError(_at(self._lines, place, with_suggestion(text, name, built_in)))
         files = _Files(EXERCISES, self._lines) if name in built_in else self
         documents = files._read(built_in[name].name if name in built_in else name, place, is_objects=True)
@@ -203,21 +193,15 @@ class _Files:
             if self._folder is None:
                 raise ValueError(localized(
                     "a lesson opened on the page cannot read other files: paste the contents here, or use --lesson",
-                    "페이지에서 연 수업은 다른 파일을 읽을 수 없습니다. 내용을 여기에 쓰거나 --lesson을 쓰세요",
                 ))
             path = mentioned_path(self._folder, name).resolve()
             if not path.is_relative_to(self._folder.resolve()) or not path.is_file():
-                raise ValueError(localized(
-                    "there is no such file in the lesson's folder", "수업의 디렉터리에 그런 파일이 없습니다"
-                ))
+                raise ValueError(localized("there is no such file in the lesson's folder"))
             text = read_text(path, MAX_BYTES)
             return read_documents(text) if is_objects else f"{text.rstrip()}\n"
         except (OSError, ValueError, RuntimeError) as error:
             reason = error.strerror or "" if isinstance(error, OSError) else error_message(error)
-            text = localized(
-                "{name} cannot be used: {reason}", "{name} 파일을 쓸 수 없습니다: {reason}",
-                name=name[:80], reason=reason,
-            )
+            text = localized("{name} cannot be used: {reason}", name=name[:80], reason=reason)
             raise LessonError(_at(self._lines, place, text)) from None
 
 
@@ -240,28 +224,25 @@ def _wording(error: ErrorDetails, place: str) -> str:
     key = str(error["loc"][-1]) if error["loc"] else ""
     if error["type"] == "extra_forbidden" and error["input"] is None:
         return localized(
-            "'{key}' is read as a key: if your text contains a comma, put the text in quotes",
-            "'{key}'(이/가) 키로 읽힙니다. 쉼표가 있는 글의 일부라면 글을 따옴표로 감싸세요", key=key[:60],
+            "'{key}' is read as a key: if your text contains a comma, put the text in quotes", key=key[:60],
         )
     if error["type"] == "extra_forbidden":
         return _unknown_key(key, _all_keys())
     if error["type"] == "missing":
-        return localized("the key '{key}' is missing", "'{key}' 키가 빠졌습니다", key=key)
+        return localized("the key '{key}' is missing", key=key)
     if error["type"] == "value_error":
         return error_message(error["ctx"]["error"])
     name = place.rpartition(".")[2]
     if name in ("wait", "within") and isinstance(error["input"], int | float):
         return _NO_TIME
     if error["type"] == "string_type" and not isinstance(error["input"], list):
-        return localized(
-            "{key} must be a string: put it in quotes", "{key}에는 글이 와야 합니다. 따옴표로 감싸세요", key=name
-        )
+        return localized("{key} must be a string: put it in quotes", key=name)
     reason = error["msg"].replace("a valid tuple", "a list").replace("Tuple", "It").replace(" after validation", "")
-    return localized("{key} is not valid: {reason}", "{key} 값이 올바르지 않습니다: {reason}", key=name, reason=reason)
+    return localized("{key} is not valid: {reason}", key=name, reason=reason)
 
 
 def _unknown_key(key: str, known: Iterable[str]) -> str:
-    text = localized("the key '{key}' is not allowed here", "여기에 쓸 수 없는 키입니다: '{key}'", key=key[:60])
+    text = localized("the key '{key}' is not allowed here", key=key[:60])
     return with_suggestion(text, key, [each for each in known if each != key])
 
 
@@ -278,7 +259,7 @@ def _mistakes(lesson: Lesson) -> Iterator[tuple[str, str]]:
 
 def _own_mistakes(model: BaseModel) -> Iterator[tuple[str, str]]:
     if isinstance(model, Shown) and model.show is not None and model.show not in showing.NAMES:
-        text = localized("there is no picture '{name}'", "'{name}' 그림이 없습니다", name=model.show)
+        text = localized("there is no picture '{name}'", name=model.show)
         yield "show", with_suggestion(text, model.show, showing.NAMES)
     if isinstance(model, Start | Alternative) and model.cluster is not None:
         yield from _cluster(model.cluster)
@@ -287,7 +268,6 @@ def _own_mistakes(model: BaseModel) -> Iterator[tuple[str, str]]:
     )):
         yield "course", localized(
             "a course cannot be an exam, and it can contain only chapters (a chapter is an 'exercise' with 'steps')",
-            "코스는 시험일 수 없고, 코스의 각 단계는 'steps'가 있는 'exercise'여야 합니다",
         )
     if isinstance(model, LessonPart):
         yield from ((f"detours[{at}]", text) for at, name in enumerate(model.detours) for text in _scene(name))
@@ -307,14 +287,11 @@ def _exercise(model: Exercise | Goal) -> Iterator[tuple[str, str]]:
     earlier: list[str] = []
     for at, goal in enumerate(model.goals if isinstance(model, Exercise) else ()):
         if goal.id in earlier or not set(goal.needs) <= set(earlier):
-            yield f"goals[{at}]", localized(
-                "each goal needs a unique id, and 'needs' can list only earlier goals",
-                "목표마다 id가 달라야 하고, needs에는 위에 있는 목표만 쓸 수 있습니다",
-            )
+            yield f"goals[{at}]", localized("each goal needs a unique id, and 'needs' can list only earlier goals")
         earlier.append(goal.id)
     for at, step in enumerate(model.steps if isinstance(model, Exercise) else ()):
         if step.id in earlier:
-            yield f"steps[{at}].id", localized("each step needs a unique id", "단계마다 id가 달라야 합니다")
+            yield f"steps[{at}].id", localized("each step needs a unique id")
         earlier.append(step.id)
 
 
@@ -323,12 +300,12 @@ def _cluster(source: str | dict[str, Any]) -> Iterator[tuple[str, str]]:
         check_cluster(source)
     except ValueError as error:
         reason = re.sub(r"^line \d+[:,] ?", "", str(error)) if isinstance(source, dict) else error_message(error)
-        yield "cluster", localized("in this cluster: {reason}", "이 클러스터에서: {reason}", reason=reason)
+        yield "cluster", localized("in this cluster: {reason}", reason=reason)
 
 
 def _scene(name: str) -> Iterator[str]:
     if name not in SCENES and name not in MERGED:
-        text = localized("'{name}' is not a scene", "'{name}' 장면은 없습니다", name=name)
+        text = localized("'{name}' is not a scene", name=name)
         yield with_suggestion(text, name, SCENES)
 
 
@@ -337,17 +314,13 @@ def _detours(part: LessonPart) -> Iterator[tuple[str, str]]:
     for group in groups:
         for index, step in group.items():
             if step.detour is not None and not (step.scene or step.start):
-                yield f"steps[{index}].detour", localized(
-                    "a detour runs on its own cluster: add 'start' to this step",
-                    "곁가지는 별도의 클러스터에서 실행됩니다. 이 단계에 'start'를 쓰세요",
-                )
+                yield f"steps[{index}].detour", localized("a detour runs on its own cluster: add 'start' to this step")
             if part.steps[min(group)].detour is not None and (step.question or step.table):
                 yield f"steps[{index}]", localized(
                     "a detour cannot have a question or a table (the detour lasts until the next 'start' or 'scene')",
-                    "곁가지에는 질문이나 표를 넣을 수 없습니다. 곁가지는 다음 'start'나 'scene'에서 끝납니다",
                 )
     if all(part.steps[min(group)].detour is not None for group in groups):
-        yield "steps", localized("a part cannot consist only of detours", "곁가지가 아닌 단계가 하나는 있어야 합니다")
+        yield "steps", localized("a part cannot consist only of detours")
 
 
 def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
@@ -358,15 +331,10 @@ def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
     if step.scene and (unknown := list(_scene(step.scene))):
         yield "scene", unknown[0]
     elif step.scene and not set(step.captions) <= set(range(1, (count := scene_named(step.scene).captions) + 1)):
-        yield "captions", localized(
-            "this scene's captions are numbered 1 to {count}", "이 장면의 자막은 1부터 {count}까지입니다", count=count
-        )
+        yield "captions", localized("this scene's captions are numbered 1 to {count}", count=count)
     else:
         count = len(captions_of(step))
-        text = localized(
-            "this list needs one entry for each of the step's captions ({count} in all)",
-            "이 목록에는 단계의 자막마다 글이 하나씩 필요합니다: {count}개", count=count,
-        )
+        text = localized("this list needs one entry for each of the step's captions ({count} in all)", count=count)
         lists = {"notes": step.notes, "explanation": step.explanation}
         yield from ((key, text) for key, each in lists.items() if isinstance(each, tuple) and len(each) != count)
 
@@ -390,7 +358,6 @@ def _action(action: LessonAction) -> Iterator[tuple[str, str]]:
     if documents is not None and not (documents and all(map(_is_object, documents))):
         yield "apply", localized(
             "apply needs either a file name or objects that have apiVersion, kind and metadata.name",
-            "apply에는 apiVersion, kind, metadata.name이 있는 오브젝트나 파일 이름이 필요합니다",
         )
 
 
@@ -406,6 +373,5 @@ def _syntax_errors(model: BaseModel) -> Iterator[tuple[str, str]]:
         except CelError as error:
             reason = re.sub(r"^ERROR: <input>:\S+ ", "", str(error).partition("\n")[0])
             yield key, localized(
-                "'{expression}' is not a CEL expression: {error}", "'{expression}'(은/는) CEL 식이 아닙니다: {error}",
-                expression=expression.strip()[:80], error=reason,
+                "'{expression}' is not a CEL expression: {error}", expression=expression.strip()[:80], error=reason,
             )

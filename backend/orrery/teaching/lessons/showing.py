@@ -41,15 +41,10 @@ def _output(output: ShownOutput) -> Show:
 
     def checked(run: SceneRun) -> SceneFocus:
         if TERMINAL not in run.notes:
-            raise StepFailed(localized(
-                "there is no output: no command has run on this cluster",
-                "출력이 없습니다. 이 클러스터에서 실행한 명령이 없습니다",
-            ))
+            raise StepFailed(localized("there is no output: no command has run on this cluster"))
         printed = terminal.output(run, TERMINAL)
         if output.lines and not any(word in printed for word in output.lines):
-            raise StepFailed(localized(
-                "no output line contains {words}", "출력에 {words}(이/가) 있는 줄이 없습니다", words=output.lines
-            ))
+            raise StepFailed(localized("no output line contains {words}", words=output.lines))
         return show(run)
 
     return checked
@@ -107,9 +102,7 @@ def _object(run: SceneRun, subject: str) -> list[str]:
     resource = by_name(kind) if len(path) in (1, 2) else None
     if resource is None:
         raise StepFailed(localized(
-            "the subject '{subject}' is not a host, component, label or object in this cluster",
-            "이 클러스터에 '{subject}'라는 호스트, 컴포넌트, 레이블, 오브젝트가 없습니다",
-            subject=subject,
+            "the subject '{subject}' is not a host, component, label or object in this cluster", subject=subject,
         ))
     namespace, name = ("default", *path)[-2:]
     if resource is PODS:

@@ -11,9 +11,7 @@ def with_suggestion(sentence: str, name: str, known: Iterable[str]) -> str:
     near = difflib.get_close_matches(name, list(known), 1)
     if not near:
         return sentence
-    return localized(
-        "{sentence}; did you mean '{name}'?", "{sentence}. '{name}' 아닌가요?", sentence=sentence, name=near[0]
-    )
+    return localized("{sentence}; did you mean '{name}'?", sentence=sentence, name=near[0])
 
 
 def is_mistyped(name: str, known: str) -> bool:

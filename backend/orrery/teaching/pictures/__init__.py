@@ -27,27 +27,27 @@ class Topic(NamedTuple):
 
 
 TOPICS = (
-    Topic("cluster", localized("The whole cluster", "클러스터 전체"), (
+    Topic("cluster", localized("The whole cluster"), (
         "story", "pod-creation", "control-loop", "watchers", "reported", "replicas", "configuration",
     )),
-    Topic("api", localized("The API", "쿠버네티스 API"), (
+    Topic("api", localized("The API"), (
         "watch", "writers", "api-groups",
     )),
-    Topic("security", localized("Security", "보안"), (
+    Topic("security", localized("Security"), (
         "certificates", "handshake", "request", "authentication", "authorizers", "access", "admission", "quota",
         "priority-levels", "audit",
     )),
-    Topic("etcd", localized("etcd and Raft", "etcd와 Raft"), (
+    Topic("etcd", localized("etcd and Raft"), (
         "keys", "revisions", "members", "copies", "snapshots", "transactions", "etcd-leases", "etcd-calls", "key-path",
     )),
-    Topic("scheduling", localized("Scheduling", "스케줄링"), (
+    Topic("scheduling", localized("Scheduling"), (
         "placement", "decision", "schedulers", "volumes", "devices",
     )),
-    Topic("nodes", localized("Nodes and metrics", "노드와 메트릭"), (
+    Topic("nodes", localized("Nodes and metrics"), (
         "resources", "metrics", "monitoring", "dashboard", "pod-timeline", "pod-inside", "pod-connection",
         "runtime-calls", "runtimes", "images", "node-list",
     )),
-    Topic("network", localized("The network", "네트워크"), (
+    Topic("network", localized("The network"), (
         "service-rules", "endpoints", "cloud", "connections", "links",
     )),
 )

@@ -91,5 +91,4 @@ def api_calls(run: PictureRun, since_ns: int = 0) -> list[ApiCall]:
 def no_calls() -> NothingToDraw:
     return NothingToDraw(localized(
         "No one has read or changed an object recently. Run a Deployment or type a kubectl command.",
-        "최근에 오브젝트를 읽거나 수정한 사람이 없습니다. Deployment를 실행하거나 kubectl 명령을 입력하세요.",
     ))

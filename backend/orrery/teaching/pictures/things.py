@@ -39,7 +39,7 @@ def pod_box(pod: Mapping[str, Any], **fields: Any) -> Box:
     tone: Tone = "bad" if _FAILING.search(status) else "ok" if pod_is_ready(pod) else "wait"
     if is_deleting(pod) or dig(pod, "status", "phase") == "Succeeded":
         tone = "unknown"
-    state = localized("not ready", "준비 안 됨") if status == "Running" and tone == "wait" else status
+    state = localized("not ready") if status == "Running" and tone == "wait" else status
     address = f"pod:{uid_of(pod)}"
     return Box(**{
         "id": address, "address": address, "title": shortened(short_name(name_of(pod)), 32), "state": state,
@@ -77,7 +77,7 @@ def node_border(run: PictureRun, name: str, *items: Box | Border, **fields: Any)
     stored = run.projections.objects.get(NODES, "", name)
     state = ""
     if name in run.kernel.hosts and not run.kernel.hosts[name].up:
-        state = localized("off", "꺼짐")
+        state = localized("off")
     elif stored is not None and readiness(stored.document) != "True":
         state = "NotReady"
     return Border(**{

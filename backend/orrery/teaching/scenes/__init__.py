@@ -36,48 +36,48 @@ def _scene(chapter_id: str, scene_id: str) -> Scene:
 
 CHAPTERS: tuple[Chapter, ...] = (
     _chapter(
-        "whole", localized("The whole cluster", "클러스터 전체"),
+        "whole", localized("The whole cluster"),
         "first-deployment", "pod-creation", "self-healing", "rolling-update", "service", "traffic",
     ),
     _chapter(
-        "failure", localized("Failure and recovery", "장애와 복구"),
+        "failure", localized("Failure and recovery"),
         "leader-crash", "quorum-loss", "partition", "worker-crash", "apiserver-crash", "scheduler-failover",
         "slow-link", "drain",
     ),
     _chapter(
-        "api", localized("The API server", "API 서버"),
+        "api", localized("The API server"),
         "rest-api", "networking-api", "custom-resource", "aggregated-api", "watch", "relist", "two-writers",
     ),
     _chapter(
-        "network", localized("The network", "네트워크"),
+        "network", localized("The network"),
         "cluster-dns", "ingress", "load-balancer", "network-policy", "session-affinity", "ipvs", "userspace",
         "windows-node",
     ),
     _chapter(
-        "security", localized("Security", "보안"),
+        "security", localized("Security"),
         "who-may", "roles", "service-account", "certificate-request", "kubelet-certificate", "tls-links",
         "cipher-policy", "identity-providers", "authorizers", "always", "api-flood", "admission", "admission-webhook",
         "admission-policy", "quota",
     ),
     _chapter(
-        "etcd", localized("etcd", "etcd"),
+        "etcd", localized("etcd"),
         "etcd-store", "etcd-compaction", "etcd-full", "cluster-settings", "sealed-secret", "mutual-tls",
         "atomic-claim", "lease-expiry", "unsafe-lock", "four-members", "five-members", "etcd-members", "etcd-corrupt",
         "etcd-backup", "etcd-archive", "etcd-disaster", "etcd-force-new", "etcd-point-in-time", "etcd-mirror",
     ),
     _chapter(
-        "scheduler", localized("The scheduler", "스케줄러"),
+        "scheduler", localized("The scheduler"),
         "scheduler-decision", "taints", "node-affinity", "pod-affinity", "topology-spread", "priority-classes",
         "preemption", "volume-claim", "custom-scheduler", "extender", "scheduler-plugin",
     ),
     _chapter(
-        "nodes", localized("Controllers and nodes", "컨트롤러와 노드"),
+        "nodes", localized("Controllers and nodes"),
         "job", "garbage-collection", "namespace-deletion", "pod-life", "exec", "image-pull", "crash-loop", "probes",
         "resource-limits", "security-context", "device-plugin", "gpu-claim", "csi-hang", "container-runtimes",
         "sandboxed-runtime", "autoscaling", "monitoring", "alertmanager", "dashboard",
     ),
     _chapter(
-        "lecture", localized("Configuring and inspecting a cluster", "클러스터 설정과 점검"),
+        "lecture", localized("Configuring and inspecting a cluster"),
         "lecture-cluster", "commands",
     ),
 )

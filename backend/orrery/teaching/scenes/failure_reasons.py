@@ -12,21 +12,13 @@ from orrery.teaching.scenes.scene import Expect, SceneRun, Wait
 
 def of_failure(run: SceneRun, step: Wait | Expect | None) -> Words:
     """`step` is the one that failed; None: an error came before its check."""
-    problem = _problem(run) or localized(
-        "no fault was found, so try playing the scene again in a new run",
-        "고장 난 곳은 없으니 새 실행에서 장면을 다시 재생하세요",
-    )
+    problem = _problem(run) or localized("no fault was found, so try playing the scene again in a new run")
     if isinstance(step, Wait):
         return words(localized(
             "This step did not finish within {limit} seconds of cluster time: {problem}.",
-            "이 단계가 클러스터 시간으로 {limit}초 안에 끝나지 않았습니다. {problem}.",
             limit=step.limit_ns // 10**9, problem=problem,
         ))
-    return words(localized(
-        "The cluster is not in the state that this step expects: {problem}.",
-        "클러스터가 이 단계에서 예상한 상태가 아닙니다. {problem}.",
-        problem=problem,
-    ))
+    return words(localized("The cluster is not in the state that this step expects: {problem}.", problem=problem))
 
 
 def _problem(run: SceneRun) -> str:
@@ -35,14 +27,10 @@ def _problem(run: SceneRun) -> str:
     if fault is not None:
         return FAULT_TEXTS[fault.fault].title.filled({"subject": fault.subject.replace("|", " – ")})
     if state.etcd_leader(run) is None:
-        return localized("etcd has no leader", "etcd에 리더가 없습니다")
+        return localized("etcd has no leader")
     for pod in (stored.document for stored in run.projections.objects.all_of(PODS)):
         condition = find_condition(pod, "PodScheduled") or {}
         if condition.get("status") == "False" and dig(pod, "status", "phase") == "Pending":
             message = str(condition.get("message", "")).rstrip(".")
-            return localized(
-                "Pod {pod} cannot be scheduled ({message})",
-                "Pod {pod}(을/를) 스케줄링할 수 없습니다({message})",
-                pod=name_of(pod), message=message,
-            )
+            return localized("Pod {pod} cannot be scheduled ({message})", pod=name_of(pod), message=message)
     return ""

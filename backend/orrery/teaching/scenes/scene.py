@@ -47,8 +47,8 @@ class Say:
     what: str = ""
 
 
-def say(english: str, korean: str, show: Show | None = None) -> Say:
-    return Say(localized(english, korean), show)
+def say(text: str, show: Show | None = None) -> Say:
+    return Say(localized(text), show)
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,7 +20,6 @@ async def cloud(shell: ShellState, invocation: Invocation) -> int:
     if settings is None:
         invocation.stderr(shell.translated(localized(
             "This cluster is not running in a cloud: add cloud: {} to its configuration",
-            "이 클러스터는 클라우드에 있지 않습니다. 설정에 cloud: {}를 더하세요",
         )) + "\n")
         return 1
     kind, body = _request(words)

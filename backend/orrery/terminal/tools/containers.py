@@ -138,9 +138,7 @@ def _no_runtime(shell: ShellState) -> str:
     if not hosts:
         return "crictl: no runtime"
     return shell.translated(localized(
-        "crictl: {host} has no container runtime; try ssh {other}",
-        "crictl: {host}에는 컨테이너 런타임이 없습니다: ssh {other}",
-        host=shell.host.name, other=hosts[0],
+        "crictl: {host} has no container runtime; try ssh {other}", host=shell.host.name, other=hosts[0],
     ))
 
 

@@ -66,7 +66,6 @@ async def docker(shell: ShellState, invocation: Invocation) -> int:
         invocation.stderr(shell.translated(localized(
             "docker: command not found. Docker is installed only on workers with 'runtime: docker'; on other nodes, "
             "use crictl.",
-            "docker: command not found. runtime: docker인 워커에만 있습니다. 다른 노드에서는 crictl을 쓰세요.",
         )) + "\n")
         return 127
     words = invocation.arguments

@@ -89,7 +89,6 @@ def _hosts(shell: ShellState, invocation: Invocation, options: ParsedOptions, un
         shell.translated(
             localized(
                 "-- {host} does not run {units}: showing the journals of {others} (to see just one: ssh {first}) --",
-                "-- {host}에는 {units} 유닛이 없어 {others}의 저널을 함께 보여 줍니다 (하나만 보려면 ssh {first}) --",
                 host=here.name,
                 units=units,
                 others=others,

@@ -23,23 +23,16 @@ _ADDONS = {
     "ingress": "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml",
 }
 _OWN_ADDRESS = '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--publish-service="}]'
-_RUNNING = localized(
-    "this cluster is already running; to see it, run kubectl get nodes",
-    "이 클러스터는 이미 실행 중입니다. kubectl get nodes로 확인하세요",
-)
+_RUNNING = localized("this cluster is already running; to see it, run kubectl get nodes")
 _INSTEAD: dict[str, LocalizedText] = {
     "start": _RUNNING, "status": _RUNNING,
-    "dashboard": localized("open the Objects view", "페이지에서 오브젝트를 여세요"),
-    "ssh": localized("use ssh with a node's name", "ssh에 노드 이름을 주세요"),
-    "tunnel": localized(
-        "use minikube service NAME, or add cloud: {} to the cluster's configuration",
-        "minikube service 이름을 쓰거나 클러스터 설정에 cloud: {}를 더하세요",
-    ),
+    "dashboard": localized("open the Objects view"),
+    "ssh": localized("use ssh with a node's name"),
+    "tunnel": localized("use minikube service NAME, or add cloud: {} to the cluster's configuration"),
 }
 _KNOWN = localized(
     "the supported commands are ip, service and addons (list, enable, disable); the available add-ons are "
     "metrics-server and ingress",
-    "ip, service, addons(list, enable, disable)만 동작하며, 애드온은 metrics-server와 ingress입니다",
 )
 
 
@@ -65,7 +58,7 @@ async def minikube(shell: ShellState, invocation: Invocation) -> int:
                 invocation.stdout(f"The '{addon}' addon is disabled\n")
             return code
     invocation.stderr(shell.translated(localized(
-        "{command} is not simulated: {instead}\n", "{command} 명령은 시뮬레이션하지 않습니다. {instead}\n",
+        "{command} is not simulated: {instead}\n",
         command=" ".join(("minikube", *words[:3])), instead=_INSTEAD.get("".join(words[:1]), _KNOWN),
     )))
     return 0 if words[:1] == ("start",) else 1  # what follows "minikube start &&" can run
@@ -105,8 +98,7 @@ async def _service(shell: ShellState, invocation: Invocation, given: ParsedOptio
     invocation.stderr("".join(f"service {name} has no node port\n" for name in without))
     if "url" not in given and (url := next((url for *_, url in rows if url), "")):
         invocation.stderr(shell.translated(localized(
-            "-- your browser cannot reach the simulated cluster; use curl {url} --\n",
-            "-- 브라우저는 시뮬레이션된 클러스터에 접속할 수 없습니다: curl {url} --\n", url=url,
+            "-- your browser cannot reach the simulated cluster; use curl {url} --\n", url=url,
         )))
     return 0
 

@@ -49,7 +49,6 @@ def host_network(shell: ShellState, host: Host, downloads: DownloadLink | None) 
             if host.name not in services.pods.nodes and any(_is_service(shell, host, word) for word in words[1:]):
                 err(shell.translated(localized(
                     "-- {host} does not run kube-proxy, so it has no rules for Service addresses; try ssh {node} --",
-                    "-- {host}에는 kube-proxy가 없어 Service 주소로 가는 규칙도 없습니다: ssh {node} --",
                     host=host.name, node=next(iter(services.pods.nodes), ""),
                 )) + "\n")
             process.start_flow(kind="request", title=" ".join(words)[:120], subject=words[-1].rpartition(" ")[2][:80])
@@ -70,9 +69,7 @@ async def dropped(shell: ShellState, invocation: Invocation) -> int:
     wanted, found = OptionSyntax().read(("dropped", *invocation.arguments)).rest, False
     if shell.services.config.network_plugin != "kindnet":
         invocation.stderr(shell.translated(localized(
-            "The network plugin {plugin} does not enforce NetworkPolicies",
-            "네트워크 플러그인 {plugin}은(는) NetworkPolicy를 적용하지 않습니다",
-            plugin=shell.services.config.network_plugin,
+            "The network plugin {plugin} does not enforce NetworkPolicies", plugin=shell.services.config.network_plugin,
         )) + "\n")
         return 1
     for time_ns, node, decision in shell.services.pods.dropped:
@@ -81,7 +78,7 @@ async def dropped(shell: ShellState, invocation: Invocation) -> int:
             when, found = utc_time(time_ns // SECOND), True
             invocation.stdout(f"{when:%H:%M:%S} {node} {decision.ends}: {shell.translated(explain(decision))}\n")
     if not found:
-        text = shell.translated(localized("No dropped connections have been recorded", "버려진 연결의 기록이 없습니다"))
+        text = shell.translated(localized("No dropped connections have been recorded"))
         invocation.stderr(f"{text}: {' '.join(wanted)}\n" if wanted else f"{text}\n")
     return int(bool(wanted) and not found)
 

@@ -153,9 +153,7 @@ def _command(
         node = shell.services.pods.nodes.get(shell.host.name)
         if node is None or node.machine.system != "linux":
             raise InputError(shell.translated(localized(
-                "{name}: this is not simulated on {host}, which is not a Linux node",
-                "{name}: {host} 호스트는 리눅스 노드가 아니어서 이 명령을 시뮬레이션하지 않습니다",
-                name=name, host=shell.host.name,
+                "{name}: this is not simulated on {host}, which is not a Linux node", name=name, host=shell.host.name,
             )))
         given = syntax.read([name, *invocation.arguments])
         given.report_diagnostics(invocation.stderr)

@@ -34,12 +34,10 @@ def note_old_units(shell: ShellState, invocation: Invocation, names: Iterable[st
     if kube_proxy.NAME in asked and _proxy_on(shell) is not None:
         invocation.stderr(shell.translated(localized(
             "-- A real node has no systemd unit for kube-proxy. It runs as a DaemonSet in kube-system --",
-            "-- 실제 노드에는 kube-proxy 유닛이 없습니다. kube-system의 DaemonSet으로 실행됩니다 --",
         )) + "\n")
     if old := [name for name in asked if name in components_on(shell)]:
         invocation.stderr(shell.translated(localized(
             "-- A real node has no systemd unit for {names}. The kubelet runs static Pods instead; see crictl ps -a --",
-            "-- 실제 노드에는 없는 유닛입니다: {names}. 대신 kubelet이 스태틱 Pod로 실행합니다: crictl ps -a --",
             names=", ".join(old),
         )) + "\n")
 

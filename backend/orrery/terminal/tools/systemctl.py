@@ -338,8 +338,7 @@ def _list(invocation: Invocation, options: ParsedOptions, services: list[_Servic
 def _power_off(shell: ShellState, invocation: Invocation, *, reboot: bool) -> int:
     node = shell.services.pods.nodes.get(shell.host.name)
     if node is None:
-        only = localized("only Nodes can be shut down here; to stop any other host, inject a fault",
-                         "여기서는 노드만 종료할 수 있습니다. 다른 호스트에는 장애 주입을 사용하세요")
+        only = localized("only Nodes can be shut down here; to stop any other host, inject a fault")
         invocation.stderr(f"systemctl: {shell.translated(only)}\n")
         return 1
     kernel = shell.services.kernel

@@ -50,15 +50,14 @@ def chart_verdicts(files: Mapping[str, SourceText]) -> dict[str, FileVerdict]:
         if _field(files.get(chart_file), "type") == "library":
             verdicts |= dict.fromkeys(names, FileVerdict("irrelevant", localized(
                 "it belongs to a library chart, which creates no objects of its own",
-                "자체 오브젝트를 만들지 않는 라이브러리 차트의 일부입니다",
             )))
             continue
         verdicts |= dict.fromkeys(names, FileVerdict("not-checked", localized(
-            "it belongs to the Helm chart {chart}", "Helm 차트 {chart}의 일부입니다", chart=folder,
+            "it belongs to the Helm chart {chart}", chart=folder,
         )))
         steps = [*_download_steps(folder, names, files), f"helm template {shell_path(folder)} {INTO_CHECK}"]
         verdicts[chart_file] = FileVerdict("not-checked", localized(
-            "it is a Helm chart, which has to be rendered first", "먼저 렌더링해야 하는 Helm 차트입니다",
+            "it is a Helm chart, which has to be rendered first",
         ), folder, " && ".join(steps))
     return verdicts
 

@@ -9,9 +9,7 @@ from orrery.kernel import localized
 LOGS_START = "==== START logs for "
 DUMP_EVENTS = re.compile(r"^(.*\/)?([^/]+)\/events\.(json|yaml)$")
 BUNDLE_HISTORY = re.compile(r"^(.*\/)?cluster-resources\/(events|pods\/logs)\/")
-HISTORY = FileVerdict("irrelevant", localized(
-    "it holds the logs or Events of a cluster dump", "클러스터 덤프의 로그나 이벤트입니다",
-))
+HISTORY = FileVerdict("irrelevant", localized("it holds the logs or Events of a cluster dump"))
 _LOG_HEADER = re.compile(rf"^{LOGS_START}(.* ====)", re.MULTILINE)
 
 
@@ -36,7 +34,7 @@ def without_logs(source: SourceText) -> str:
         if footer_at < 0:
             raise UnusableInput(localized(
                 "{file} ends in the middle of a container's log, so the dump is incomplete; create it again",
-                "{file}(이/가) 컨테이너 로그 중간에서 끝나 덤프가 불완전합니다. 덤프를 다시 만드세요", file=source.name,
+                file=source.name,
             ))
         kept += [text[end : header.start()], "\n" * text.count("\n", header.start(), footer_at)]
         end = footer_at + len(footer)

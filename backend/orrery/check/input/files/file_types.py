@@ -16,8 +16,8 @@ ALWAYS_READ = re.compile(r"(^|\/)(kustomization\.ya?ml|Kustomization|Chart\.yaml
 MAYBE_READ = re.compile(r"\.((ya?ml|json)(\.\w+)?|j2|jinja2?|tpl|tmpl|gotmpl|tftpl|template|tf)$", re.IGNORECASE)
 KUBERNETES_HINT = re.compile(r'apiVersion|\bkind\W{1,9}[A-Z]|\bspec"?:|resource "(kubernetes|kubectl|helm)_')
 
-NO_OBJECTS = FileVerdict("irrelevant", localized("it contains no Kubernetes objects", "쿠버네티스 오브젝트가 없습니다"))
-_OTHER_TYPE = FileVerdict("irrelevant", localized("it is not a YAML or JSON file", "YAML이나 JSON 파일이 아닙니다"))
+NO_OBJECTS = FileVerdict("irrelevant", localized("it contains no Kubernetes objects"))
+_OTHER_TYPE = FileVerdict("irrelevant", localized("it is not a YAML or JSON file"))
 _HELMFILE = re.compile(r"(^|/)helmfile(\.d/[^/]+)?\.ya?ml(\.gotmpl)?$")
 _PACKAGED_CHART = re.compile(r"-v?\d+\.\d+\.\d+[^/]*\.tgz$")
 _TERRAFORM = re.compile(r'^resource "(kubernetes|kubectl|helm)_', re.MULTILINE)
@@ -46,9 +46,7 @@ def verdict_by_type(source: SourceText) -> FileVerdict | None:
     """Returns the verdict on a file, or None if the file has to be parsed."""
     name = source.name
     if name.endswith("/"):
-        return FileVerdict("irrelevant", localized(
-            "it holds a tool's own data or installed packages", "도구의 내부 데이터나 설치된 패키지가 들어 있습니다",
-        ))
+        return FileVerdict("irrelevant", localized("it holds a tool's own data or installed packages"))
     if _HELMFILE.search(name):
         return _needs_rendering(name, "Helmfile", f"helmfile --file {shell_path(name)} template {INTO_CHECK}")
     if _PACKAGED_CHART.search(name):
@@ -60,19 +58,17 @@ def verdict_by_type(source: SourceText) -> FileVerdict | None:
     if name.endswith(".tf") and _TERRAFORM.search(source.text):
         return FileVerdict("not-checked", localized(
             "it creates Kubernetes objects through Terraform; check an export of the cluster instead",
-            "Terraform으로 쿠버네티스 오브젝트를 만듭니다. 클러스터에서 내보낸 파일을 대신 검사하세요",
         ), name)
     if not source.is_found or has_manifest_suffix(name):
         return None
     if looks_like_manifest(source.text):
         return FileVerdict("not-checked", localized(
             "its suffix suggests a template or a copy of a manifest; render it, or pass the file by name",
-            "확장자로 보아 매니페스트의 템플릿이나 사본입니다. 렌더링하거나 파일을 직접 지정하세요",
         ), name)
     return NO_OBJECTS if MAYBE_READ.search(name) else _OTHER_TYPE
 
 
 def _needs_rendering(listed_as: str, tool: str, command: str = "") -> FileVerdict:
     """Returns the verdict on a file that another tool has to turn into manifests first."""
-    reason = localized("it has to be rendered with {tool} first", "먼저 {tool} 렌더링이 필요합니다", tool=tool)
+    reason = localized("it has to be rendered with {tool} first", tool=tool)
     return FileVerdict("not-checked", reason, listed_as, command)

@@ -106,8 +106,7 @@ def kustomized_files(candidates: Iterable[SourceText], files: Mapping[str, Sourc
     known = {folder_of(each.source.name): each for each in map(read_kustomization, candidates) if each}
     if len(known) > MOST_KUSTOMIZATIONS:
         raise UnusableInput(localized(
-            "the input has more than {most} kustomizations; choose a smaller folder",
-            "입력의 kustomization이 {most}개를 넘습니다. 더 작은 디렉터리를 고르세요", most=MOST_KUSTOMIZATIONS,
+            "the input has more than {most} kustomizations; choose a smaller folder", most=MOST_KUSTOMIZATIONS,
         ))
     result = KustomizedFiles()
     leaves: dict[str, FileVerdict] = {}
@@ -116,9 +115,7 @@ def kustomized_files(candidates: Iterable[SourceText], files: Mapping[str, Sourc
     for folder, parts in sorted(_leaves(known), key=lambda each: _is_plain_list(known[each[0]], files)):
         leaf = parts[0]
         if _is_plain_list(leaf, files) and not any(path in users for path in leaf.resources):
-            leaves[leaf.source.name] = FileVerdict("checked", localized(
-                "it only lists files, which are read directly", "파일을 나열하기만 하므로 그 파일을 직접 읽습니다",
-            ))
+            leaves[leaf.source.name] = FileVerdict("checked", localized("it only lists files, which are read directly"))
             continue
         leaves[leaf.source.name] = _leaf_verdict(folder, parts)
         result.folders.update(folder_of(each.source.name) for each in parts)
@@ -132,8 +129,7 @@ def kustomized_files(candidates: Iterable[SourceText], files: Mapping[str, Sourc
         path = next((each for each in with_parents(name) if each in charts), name) if charts else name
         if path in users:
             (result.resources if name in resources else result.others)[name] = FileVerdict("not-checked", localized(
-                "it has to be rendered as part of {overlays}", "{overlays}의 일부로 렌더링해야 합니다",
-                overlays=few(users[path]),
+                "it has to be rendered as part of {overlays}", overlays=few(users[path]),
             ))
     result.others |= leaves
     return result
@@ -171,15 +167,13 @@ def _leaf_verdict(folder: str, parts: list[KustomizationFile]) -> FileVerdict:
     if any(folder in each.resources for each in parts):
         return FileVerdict("not-checked", localized(
             "this kustomization includes itself, directly or through a base, so it cannot be rendered",
-            "이 kustomization은 직접 또는 베이스를 거쳐 자신을 포함하므로 렌더링할 수 없습니다",
         ), folder)
     if parts[0].is_component:
         return FileVerdict("not-checked", localized(
             "it is a Kustomize component that no kustomization in the input uses",
-            "입력의 어떤 kustomization도 사용하지 않는 Kustomize 컴포넌트입니다",
         ), folder)
     options = " --enable-helm" if any(each.charts for each in parts) else ""
     options += " --load-restrictor LoadRestrictionsNone" if any(each.loads_from_outside for each in parts) else ""
     return FileVerdict("not-checked", localized(
-        "it is a kustomization, which has to be rendered first", "먼저 렌더링해야 하는 kustomization입니다",
+        "it is a kustomization, which has to be rendered first",
     ), folder, f"kubectl kustomize {shell_path(folder)}{options} {INTO_CHECK}")

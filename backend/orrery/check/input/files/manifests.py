@@ -27,8 +27,8 @@ _COMMON_KINDS = (
 )
 _REDACTED = "***HIDDEN***"  # by a support bundle, even where YAML takes a star for an alias
 _UID = re.compile(r'"uid": ?"([-\w]+)"')
-_READ = FileVerdict("checked", localized("its objects were read", "오브젝트를 읽었습니다"))
-_TEMPLATE = localized("it is a template, which has to be rendered first", "먼저 렌더링해야 하는 템플릿입니다")
+_READ = FileVerdict("checked", localized("its objects were read"))
+_TEMPLATE = localized("it is a template, which has to be rendered first")
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +86,6 @@ def read_manifest(source: SourceText) -> FileContents:
         elif not source.is_found or _is_broken_object(value):
             raise UnusableInput(localized(
                 "{place}: this is not a Kubernetes object; it needs apiVersion, kind and metadata.name",
-                "{place}: 쿠버네티스 오브젝트가 아닙니다. apiVersion, kind, metadata.name이 필요합니다",
                 place=str(origin.place_of()),
             ))
         elif _resembles_object(value):
@@ -95,7 +94,6 @@ def read_manifest(source: SourceText) -> FileContents:
     if incomplete:
         return FileContents(FileVerdict("not-checked", localized(
             "the document at line {line} looks like a manifest, but lacks apiVersion, kind or metadata.name",
-            "{line}행의 문서는 매니페스트로 보이지만 apiVersion, kind, metadata.name 중 빠진 것이 있습니다",
             line=incomplete[0],
         ), source.name, line=incomplete[0]), objects, list_kinds)
     return FileContents(_READ if objects or list_kinds else NO_OBJECTS, objects, list_kinds)
@@ -119,14 +117,12 @@ def parsed_documents(source: SourceText, *, every_line: bool = False) -> list[Lo
         if is_template and (found := templates.HELM_EXPRESSION.search(source.text)):
             raise UnusableInput(localized(
                 "{file} is a Helm chart template; check the output of `helm template` instead",
-                "{file}(은/는) Helm 차트의 템플릿입니다. `helm template`의 출력을 검사하세요",
                 file=str(FilePlace(source.name, source.text.count("\n", 0, found.start()) + 1)),
             )) from None
         if error.parser is not None and re.search("alias|anchor|tag", error.parser.problem):  # it quotes the value
             raise UnusableInput(localized(
                 "{file}: line {line} has an alias or a tag that cannot be read; if a value begins with *, & or !, put "
                 "it in quotes",
-                "{file}: {line}행의 별칭이나 태그를 읽을 수 없습니다. *, &, !로 시작하는 텍스트는 따옴표로 묶으세요",
                 file=source.name, line=error.parser.line,
             )) from None
         raise UnusableInput(localized("{file}: {problem}", file=source.name, problem=error.args[0])) from None

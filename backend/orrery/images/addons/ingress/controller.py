@@ -73,10 +73,7 @@ class IngressController:
         self._process.spawn(self._backends.sync_every(_BACKENDS_SYNC_NS), name="sync backends")
         self._process.emit(LoopStarted(
             controller=_LOOP, watches=[kind.kind for kind in (INGRESSES, INGRESSCLASSES, SERVICES, ENDPOINTSLICES)],
-            compares=localized(
-                "the rules in this controller's Ingresses vs. the nginx configuration",
-                "담당 클래스의 Ingress와 nginx의 규칙",
-            ),
+            compares=localized("the rules in this controller's Ingresses vs. the nginx configuration"),
         ), follow=False)
         self._launch.serve(HTTP, self._plain)
         self._launch.serve(HTTPS, self._secure)
@@ -133,8 +130,8 @@ class IngressController:
         if self._synced.get(uid) != generation:
             self._synced[uid] = generation
             self._acted(
-                ingress, localized("generation {number} is new", "{number}세대는 새 버전임", number=generation),
-                localized("reload nginx with this Ingress's rules", "이 규칙으로 nginx 다시 로드"),
+                ingress, localized("generation {number} is new", number=generation),
+                localized("reload nginx with this Ingress's rules"),
             )
             self._events.event(ingress, "Normal", "Sync", "Scheduled for sync")
         addresses = self._addresses()
@@ -142,8 +139,8 @@ class IngressController:
             return
         shown = ", ".join(str(one.get("ip") or one.get("hostname")) for one in addresses) or "<none>"
         self._acted(
-            ingress, localized("the Ingress status shows a different address", "status의 주소가 다름"),
-            localized("set the address to {address}", "주소 설정: {address}", address=shown),
+            ingress, localized("the Ingress status shows a different address"),
+            localized("set the address to {address}", address=shown),
         )
         try:
             await self._api.update(
@@ -157,7 +154,7 @@ class IngressController:
         key = key_of(ingress)
         paths = [f"{host or '*'}{route.path} → {route.backend.service}:{route.backend.port}"
                  for host, routes in self.routes.hosts.items() for route in routes if route.ingress == key]
-        observed = ", ".join(paths) or localized("no paths", "경로 없음")
+        observed = ", ".join(paths) or localized("no paths")
         self._process.emit(
             Reconciled(controller=_LOOP, key=key, observed=observed, difference=difference, actions=[action])
         )

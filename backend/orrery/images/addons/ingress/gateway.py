@@ -80,9 +80,7 @@ class GatewayController:
             await informer.synced()
         self._process.emit(LoopStarted(
             controller=_LOOP, watches=[informer.resource.kind for informer in informers],
-            compares=localized(
-                "the configuration of Gateways and routes vs. their reported status", "Gateway, 라우트와 그 status",
-            ),
+            compares=localized("the configuration of Gateways and routes vs. their reported status"),
         ), follow=False)
         while True:
             self._wake.clear()
@@ -214,8 +212,8 @@ class GatewayController:
         observed = ", ".join(f"{one['type']}={one['status']}" for each in holders for one in each.get("conditions", ()))
         key = f"{kind.kind} {key_of(obj)}"
         self._process.emit(Reconciled(
-            controller=_LOOP, key=key, observed=observed, difference=localized("its status differs", "status가 다름"),
-            actions=[localized("write the status", "status 기록")],
+            controller=_LOOP, key=key, observed=observed, difference=localized("its status differs"),
+            actions=[localized("write the status")],
         ))
         self._process.emit(WorkChanged(controller=_LOOP, key=key, change="done", waiting=0))
         try:

@@ -36,9 +36,7 @@ class Attacher(Controller):
     """Keys are VolumeAttachments."""
 
     name = "csi-attacher"
-    compares = localized(
-        "VolumeAttachments vs. the volumes actually attached", "VolumeAttachment와 드라이버가 연결한 볼륨"
-    )
+    compares = localized("VolumeAttachments vs. the volumes actually attached")
     driver = ""
     ask: Ask
     workers = 10
@@ -83,9 +81,9 @@ class Attacher(Controller):
         node_id, node = self._node_id(attachment), dig(attachment, "spec", "nodeName")
         self.acted(
             name_of(attachment),
-            observed=localized("the volume is needed on {node}", "{node}에 볼륨이 필요함", node=node),
-            difference=localized("the volume is not attached to that node", "그 노드에 연결되어 있지 않음"),
-            actions=[localized("asked the driver to attach the volume", "드라이버에 연결 요청")],
+            observed=localized("the volume is needed on {node}", node=node),
+            difference=localized("the volume is not attached to that node"),
+            actions=[localized("asked the driver to attach the volume")],
         )
         if self.finalizer not in finalizers:
             attachment = await self._write(annotated(attachment, {NODE_ID: node_id}), [*finalizers, self.finalizer])
@@ -96,11 +94,9 @@ class Attacher(Controller):
         node = dig(attachment, "spec", "nodeName")
         self.acted(
             name_of(attachment),
-            observed=localized("the volume is no longer needed on {node}", "{node}에 볼륨이 더는 필요 없음", node=node),
-            difference=localized(
-                "the volume may still be attached to that node", "그 노드에 아직 연결되어 있을 수 있음",
-            ),
-            actions=[localized("asked the driver to detach the volume", "드라이버에 연결 해제 요청")],
+            observed=localized("the volume is no longer needed on {node}", node=node),
+            difference=localized("the volume may still be attached to that node"),
+            actions=[localized("asked the driver to detach the volume")],
         )
 
     def _node_id(self, attachment: Document) -> str:

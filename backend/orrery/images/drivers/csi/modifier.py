@@ -27,9 +27,7 @@ class Modifier(Controller):
     """Keys are claims."""
 
     name = "csi-modifier"
-    compares = localized(
-        "the requested VolumeAttributesClass vs. the volume's current class", "클레임과 볼륨의 VolumeAttributesClass"
-    )
+    compares = localized("the requested VolumeAttributesClass vs. the volume's current class")
     driver = ""
     ask: Ask
     workers = 10
@@ -79,9 +77,9 @@ class Modifier(Controller):
             await self._failed(key, claim, progress, error)
             return
         self.acted(
-            key, observed=localized("the claim specifies the class {name}", "클레임의 클래스가 {name}임", name=wanted),
-            difference=localized("its volume has different settings", "볼륨의 설정이 다름"),
-            actions=[localized("changed {volume}", "{volume} 변경", volume=name)],
+            key, observed=localized("the claim specifies the class {name}", name=wanted),
+            difference=localized("its volume has different settings"),
+            actions=[localized("changed {volume}", volume=name)],
         )
         spec = {**volume["spec"], "volumeAttributesClassName": wanted}
         await self.api.update(PERSISTENTVOLUMES, {**volume, "spec": spec})

@@ -98,9 +98,7 @@ class Provisioner(Controller):
     """Keys are claims ("namespace/name") and volumes (a name alone)."""
 
     name = "csi-provisioner"
-    compares = localized(
-        "this driver's claims vs. the existing volumes", "이 드라이버의 클레임과 실제로 있는 볼륨"
-    )
+    compares = localized("this driver's claims vs. the existing volumes")
     driver = ""
     fs_type = ""
     alias = ""
@@ -271,11 +269,8 @@ class Provisioner(Controller):
             self.acted(
                 key_of(claim),
                 observed=reports.HAS_NO_VOLUME,
-                difference=localized(
-                    "no volume can be created for {node}", "{node}에서 쓸 볼륨을 만들 수 없음", node=node
-                ),
-                actions=[localized("cleared the node selection so that the scheduler chooses again",
-                                   "스케줄러가 다시 고르도록 선택된 노드를 지움")],
+                difference=localized("no volume can be created for {node}", node=node),
+                actions=[localized("cleared the node selection so that the scheduler chooses again")],
             )
 
     def _volume(
@@ -346,8 +341,8 @@ class Provisioner(Controller):
         there = meta(volume).get("finalizers") or []
         if FINALIZER in there:
             self.acted(
-                key, observed=localized("the volume is being deleted", "볼륨 삭제 중"),
-                difference=localized("its finalizer is no longer needed", "파이널라이저가 더는 필요 없음"),
+                key, observed=localized("the volume is being deleted"),
+                difference=localized("its finalizer is no longer needed"),
                 actions=[reports.REMOVED_FINALIZER],
             )
             left = [each for each in there if each != FINALIZER]

@@ -62,9 +62,7 @@ class VolumeResizer(Controller):
     """Keys are claims."""
 
     name = "csi-resizer"
-    compares = localized(
-        "a claim's requested size vs. its volume's size", "클레임이 요청한 크기와 볼륨의 크기"
-    )
+    compares = localized("a claim's requested size vs. its volume's size")
     driver = ""
     ask: Ask
     workers = 10
@@ -123,7 +121,7 @@ class VolumeResizer(Controller):
             key,
             observed=reports.claim_requests(size),
             difference=reports.VOLUME_IS_SMALLER,
-            actions=[localized("expanded {volume}", "{volume} 확장", volume=name)],
+            actions=[localized("expanded {volume}", volume=name)],
         )
         if answer.get("node_expansion_required"):
             claim = with_condition(claim, PENDING, self.process.timestamp(), WAITS_FOR_NODE)

@@ -89,9 +89,7 @@ class SnapshotController(Controller):
     name = "snapshot"
     workers = 10
     backoff_ns = RETRY_NS
-    compares = localized(
-        "VolumeSnapshots vs. their VolumeSnapshotContents", "VolumeSnapshot과 그 VolumeSnapshotContent"
-    )
+    compares = localized("VolumeSnapshots vs. their VolumeSnapshotContents")
 
     def start(self) -> None:
         self._snapshots: Informer = self.informers.of(VOLUMESNAPSHOTS)
@@ -178,11 +176,9 @@ class SnapshotController(Controller):
                 **({"volumeSnapshotClassName": chosen} if chosen else {})}
         self.acted(
             key_of(snapshot),
-            observed=localized(
-                "a VolumeSnapshotContent references this snapshot", "이 스냅샷을 가리키는 콘텐츠가 있음"
-            ),
-            difference=localized("the VolumeSnapshotContent is not bound to the snapshot", "콘텐츠가 바인딩되지 않음"),
-            actions=[localized("bound the content", "콘텐츠 바인딩")],
+            observed=localized("a VolumeSnapshotContent references this snapshot"),
+            difference=localized("the VolumeSnapshotContent is not bound to the snapshot"),
+            actions=[localized("bound the content")],
         )
         failed = "Snapshot failed to bind VolumeSnapshotContent"
         with _if_denied(lambda error: _refuse("SnapshotBindFailed", f"{failed}, {error}")):
@@ -208,9 +204,9 @@ class SnapshotController(Controller):
             why = problem or (many if usual else "cannot find default snapshot class")
             raise _Refused("SetDefaultSnapshotClassFailed", f"Failed to set default snapshot class with error {why}")
         self.acted(
-            key_of(snapshot), observed=localized("the snapshot does not specify a class", "스냅샷에 클래스가 없음"),
+            key_of(snapshot), observed=localized("the snapshot does not specify a class"),
             difference=reports.ONE_IS_NEEDED,
-            actions=[localized("chose the default, {name}", "기본 클래스 {name} 선택", name=name_of(usual[0]))],
+            actions=[localized("chose the default, {name}", name=name_of(usual[0]))],
         )
         spec = {**snapshot["spec"], "volumeSnapshotClassName": name_of(usual[0])}
         return await self.api.update(VOLUMESNAPSHOTS, {**snapshot, "spec": spec})
@@ -292,8 +288,8 @@ class SnapshotController(Controller):
         self.recorder.event(snapshot, "Normal", "CreatingSnapshot", waits)
         self.acted(
             key_of(snapshot),
-            observed=localized("there is no VolumeSnapshotContent yet", "아직 내용이 없음"),
-            difference=localized("the driver has to take the snapshot", "드라이버가 스냅샷을 만들어야 함"),
+            observed=localized("there is no VolumeSnapshotContent yet"),
+            difference=localized("the driver has to take the snapshot"),
             actions=[reports.created(name)],
         )
         return content
@@ -328,8 +324,8 @@ class SnapshotController(Controller):
 
     def _report_deletion(self, snapshot: Document, action: str) -> None:
         self.acted(
-            key_of(snapshot), observed=localized("the snapshot is being deleted", "스냅샷 삭제 중"),
-            difference=localized("its VolumeSnapshotContent still exists", "콘텐츠가 남아 있음"), actions=[action],
+            key_of(snapshot), observed=localized("the snapshot is being deleted"),
+            difference=localized("its VolumeSnapshotContent still exists"), actions=[action],
         )
 
     async def _delete(self, snapshot: Document) -> None:
@@ -343,7 +339,7 @@ class SnapshotController(Controller):
             self._warn(snapshot, "SnapshotDeletePending", message)
             raise RpcError(message)
         if content is not None and annotations_of(content).get(BEING_DELETED) != "yes":
-            self._report_deletion(snapshot, localized("marked {name}", "{name}에 표시", name=name_of(content)))
+            self._report_deletion(snapshot, localized("marked {name}", name=name_of(content)))
             marks = {**annotations_of(content), BEING_DELETED: "yes"}
             changed = {**content, "metadata": {**meta(content), "annotations": marks}}
             content = await self.api.update(VOLUMESNAPSHOTCONTENTS, changed)
@@ -374,11 +370,10 @@ class SnapshotController(Controller):
             return obj
         self.acted(
             key_of(obj),
-            observed=localized("{kind} (finalizers: {count})", "파이널라이저가 {count}개인 {kind}", kind=kind.kind,
-                               count=len(before)),
-            difference=localized("a snapshot depends on it", "스냅샷에 필요함") if more
-            else localized("it is no longer needed by any snapshot", "더는 스냅샷에 필요하지 않음"),
-            actions=[localized("added a finalizer", "파이널라이저 추가") if more else reports.REMOVED_FINALIZER],
+            observed=localized("{kind} (finalizers: {count})", kind=kind.kind, count=len(before)),
+            difference=localized("a snapshot depends on it") if more
+            else localized("it is no longer needed by any snapshot"),
+            actions=[localized("added a finalizer") if more else reports.REMOVED_FINALIZER],
         )
         return await self.api.update(kind, {**obj, "metadata": {**meta(obj), "finalizers": after}})
 

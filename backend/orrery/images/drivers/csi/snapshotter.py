@@ -33,9 +33,7 @@ class Snapshotter(Controller):
     """Keys are VolumeSnapshotContents."""
 
     name = "csi-snapshotter"
-    compares = localized(
-        "VolumeSnapshotContents vs. the driver's snapshots", "VolumeSnapshotContent와 드라이버의 스냅샷"
-    )
+    compares = localized("VolumeSnapshotContents vs. the driver's snapshots")
     driver = ""
     ask: Ask
     workers = 10
@@ -57,9 +55,9 @@ class Snapshotter(Controller):
                 return  # its VolumeSnapshot still needs it
             if handle and dig(content, "spec", "deletionPolicy") == "Delete":
                 self.acted(
-                    key, observed=localized("the VolumeSnapshotContent is being deleted", "콘텐츠가 삭제되는 중"),
-                    difference=localized("its snapshot must be deleted too", "스냅샷도 삭제해야 함"),
-                    actions=[localized("asked the driver to delete the snapshot", "드라이버에 스냅샷 삭제 요청")],
+                    key, observed=localized("the VolumeSnapshotContent is being deleted"),
+                    difference=localized("its snapshot must be deleted too"),
+                    actions=[localized("asked the driver to delete the snapshot")],
                 )
                 try:
                     await self.ask("DeleteSnapshot", {"snapshot_id": handle})
@@ -78,13 +76,11 @@ class Snapshotter(Controller):
         given, source = dig(content, "spec", "source", "snapshotHandle"), dig(content, "spec", "source", "volumeHandle")
         self.acted(
             name_of(content),
-            observed=localized(
-                "the VolumeSnapshotContent is bound to a VolumeSnapshot", "콘텐츠가 VolumeSnapshot에 바인딩됨",
-            ),
-            difference=localized("its status does not reference a snapshot", "상태에 스냅샷이 없음"),
+            observed=localized("the VolumeSnapshotContent is bound to a VolumeSnapshot"),
+            difference=localized("its status does not reference a snapshot"),
             actions=[
-                localized("asked the driver to find the snapshot", "드라이버에 스냅샷 조회 요청") if given
-                else localized("asked the driver to take a snapshot", "드라이버에 스냅샷 생성 요청")
+                localized("asked the driver to find the snapshot") if given
+                else localized("asked the driver to take a snapshot")
             ],
         )
         try:

@@ -24,7 +24,7 @@ from orrery.node.kubelet.view import Pod, containers, init_containers
 _KUBERNETES_TAG = re.compile(r"v1\.([12]?\d|3[0-8])\.[12]?\d")
 _ETCD_TAG = re.compile(r"3\.[0-7]\.[1-3]?\d-\d")
 _PULL_FAILED, _PULL_WAITS, _NOT_SIMULATED = "ErrImagePull", "ImagePullBackOff", "CreateContainerConfigError"
-_UNHEALTHY = localized("its probe failed", "프로브 실패")
+_UNHEALTHY = localized("its probe failed")
 
 
 def component_pods(pods: Mapping[str, Pod], machine: Machine) -> dict[str, Pod]:

@@ -65,7 +65,7 @@ class Blockage:
         if self.is_lacking or not self.path:
             return path
         if value is None:
-            return localized("{path} is not set", "{path} 없음", path=path)
+            return localized("{path} is not set", path=path)
         return f"{path}={cut(_written(value), 80)}"
 
 
@@ -95,20 +95,18 @@ def listed(names: Iterable[object], near: str = "") -> str:
 def with_existing(text: str, names: Iterable[object], near: str = "") -> str:
     """Adds what there is instead, if there is anything."""
     others = listed(names, near)
-    return localized("{text} (found: {names})", "{text}(있는 것: {names})", text=text, names=others) if others else text
+    return localized("{text} (found: {names})", text=text, names=others) if others else text
 
 
 def missing(kind: str, name: str, existing: Iterable[Object]) -> str:
-    text = localized(
-        "needs {kind} {name}, which does not exist", "필요한 {kind} {name}(이/가) 없습니다", kind=kind, name=cut(name)
-    )
+    text = localized("needs {kind} {name}, which does not exist", kind=kind, name=cut(name))
     return with_existing(text, map(name_of, existing), name)
 
 
 def listening(ports: tuple[int, ...]) -> str:
     if not ports:
-        return localized("the program is not listening on any port", "프로그램이 연 포트가 없습니다")
-    return localized("the program listens on {ports}", "프로그램이 연 포트는 {ports}입니다", ports=listed(ports))
+        return localized("the program is not listening on any port")
+    return localized("the program listens on {ports}", ports=listed(ports))
 
 
 def similar_labels(key: str, objects: list[Object]) -> list[str]:

@@ -36,10 +36,7 @@ def held_elsewhere(evidence: Evidence, pod: Object) -> Blockage | None:
     reports = [each for reason in reasons for each in evidence.events(pod, reason)]
     if not reports or MULTI_ATTACH not in max(reports, key=lambda each: each[0])[1].get("message", ""):
         return None
-    text = localized(
-        "is waiting for a disk that is attached to another node and cannot be shared",
-        "다른 노드에 연결된 디스크를 기다립니다. 이 디스크는 한 노드에서만 쓸 수 있습니다",
-    )
+    text = localized("is waiting for a disk that is attached to another node and cannot be shared")
     return Blockage(pod, (), text, "disk-attached", needs_edit=False)
 
 
@@ -54,7 +51,7 @@ def of_claim(evidence: Evidence, claim: Object) -> Blockage | None:
             return Blockage(claim, ("spec", "volumeName"), missing("PersistentVolume", name, existing))
         if volumes.class_of(named[0]) != volumes.class_of(claim):
             text = localized(
-                "refers to volume {name}, whose class is {other}", "지정한 볼륨 {name}의 클래스는 {other}입니다",
+                "refers to volume {name}, whose class is {other}",
                 name=cut(name), other=cut(volumes.class_of(named[0])) or '""',
             )
             return Blockage(claim, CLASS, text)
@@ -68,28 +65,18 @@ def of_claim(evidence: Evidence, claim: Object) -> Blockage | None:
         return _unfit(claim, alike, CLASS)
     if own_class is not None:
         text = localized(
-            "needs a volume of class {name}, but none exists and this class does not provision volumes",
-            "{name} 클래스의 볼륨이 없고, 이 클래스는 볼륨을 만들지 않습니다",
-            name=cut(name),
+            "needs a volume of class {name}, but none exists and this class does not provision volumes", name=cut(name),
         )
         return Blockage(claim, CLASS, text)
     if name:
         return Blockage(claim, CLASS, missing("StorageClass", name, classes))
     text = (
-        localized(
-            "has an empty storageClassName, so it needs a volume with no class, but none is available",
-            "클래스가 빈 문자열이라 볼륨이 자동으로 만들어지지 않고, 클래스 없는 볼륨도 없습니다",
-        )
+        localized("has an empty storageClassName, so it needs a volume with no class, but none is available")
         if volumes.has_class(claim)
-        else localized(
-            "specifies no class, and there is no default StorageClass",
-            "클래스를 지정하지 않았고 기본 StorageClass도 없습니다",
-        )
+        else localized("specifies no class, and there is no default StorageClass")
     )
     if classes:
-        text = localized(
-            "{text} (classes: {names})", "{text}(있는 클래스: {names})", text=text, names=listed(map(name_of, classes))
-        )
+        text = localized("{text} (classes: {names})", text=text, names=listed(map(name_of, classes)))
     return Blockage(claim, CLASS, text)
 
 
@@ -101,7 +88,6 @@ def _unfit(claim: Object, candidates: list[Object], chosen_by: FieldPath) -> Blo
     if not left:
         taken = localized(
             "finds no free volume, because these are bound to other claims: {names}",
-            "다른 클레임이 볼륨을 차지해 남은 볼륨이 없습니다: {names}",
             names=listed(map(name_of, candidates)),
         )
         return Blockage(claim, chosen_by, taken)
@@ -117,34 +103,26 @@ def _demands(claim: Object) -> Iterator[tuple[FieldPath, str, Callable[[Object],
     size, selector = volumes.requested_by(claim), dig(claim, "spec", "selector")
     yield (
         ("spec", "resources", "requests", "storage"),
-        localized("is larger than every free volume of its class", "같은 클래스의 남은 볼륨이 모두 요청보다 작습니다"),
+        localized("is larger than every free volume of its class"),
         lambda volume: quantity.compare(volumes.capacity_of(volume), size) >= 0,
         volumes.capacity_of,
     )
     yield (
         ("spec", "accessModes"),
-        localized(
-            "needs an access mode that none of the candidate volumes supports",
-            "요청한 접근 모드를 지원하는 볼륨이 없습니다",
-        ),
+        localized("needs an access mode that none of the candidate volumes supports"),
         lambda volume: volumes.has_modes(volume, claim),
         lambda volume: "+".join(dig(volume, "spec", "accessModes", default=())),
     )
     yield (
         ("spec", "volumeMode"),
-        localized(
-            "needs a volume mode that none of the candidate volumes has", "요청한 볼륨 모드와 같은 볼륨이 없습니다",
-        ),
+        localized("needs a volume mode that none of the candidate volumes has"),
         lambda volume: volumes.has_volume_mode(volume, claim),
         lambda volume: str(dig(volume, "spec", "volumeMode")),
     )
     if selector is not None and not volumes.volume_name_of(claim):
         yield (
             ("spec", "selector"),
-            localized(
-                "has a selector that matches none of the candidate volumes",
-                "셀렉터에 맞는 레이블을 가진 볼륨이 없습니다",
-            ),
+            localized("has a selector that matches none of the candidate volumes"),
             lambda volume: from_object(selector).matches(labels_of(volume)),
             lambda volume: str(from_labels(labels_of(volume))) or "{}",
         )

@@ -54,34 +54,19 @@ def image(container: PodContainer, obstacle: str) -> Blockage | None:
     if reason == "ImagePullBackOff" and "failed to" not in message:
         message = obstacle
     if reason == "ErrImageNeverPull":
-        text = localized(
-            "is not allowed to pull {image}, and the image is not on its node",
-            "노드에 없는 {image} 이미지를 받지 못하게 했습니다",
-            image=name,
-        )
+        text = localized("is not allowed to pull {image}, and the image is not on its node", image=name)
         return container.wrong(text, "imagePullPolicy")
     if "401 Unauthorized" in message or "no basic auth" in message:
-        text = localized(
-            "has no valid registry credentials for {image}", "{image}의 레지스트리에 맞는 인증 정보가 없습니다",
-            image=name,
-        )
+        text = localized("has no valid registry credentials for {image}", image=name)
         return Blockage(container.pod, ("spec", "imagePullSecrets"), text)
     if reason == "InvalidImageName":
-        text = localized(
-            "has an invalid image name: {reason}", "이미지 이름이 올바르지 않습니다: {reason}",
-            reason=cut(message.rpartition(": ")[2], 60),
-        )
+        text = localized("has an invalid image name: {reason}", reason=cut(message.rpartition(": ")[2], 60))
     elif "repository does not exist" in message:
-        text = localized(
-            "refers to a repository that does not exist or is private", "없거나 비공개인 리포지터리를 지정했습니다"
-        )
+        text = localized("refers to a repository that does not exist or is private")
     elif "no such host" in message:
-        text = localized("refers to a registry whose host does not exist", "레지스트리의 호스트를 찾을 수 없습니다")
+        text = localized("refers to a registry whose host does not exist")
     elif "code = NotFound" in message:
-        text = localized(
-            "refers to an image or tag that the registry does not have",
-            "레지스트리에 없는 이미지나 태그를 지정했습니다",
-        )
+        text = localized("refers to an image or tag that the registry does not have")
     else:
         return None
     return container.wrong(text, "image")
@@ -90,24 +75,16 @@ def image(container: PodContainer, obstacle: str) -> Blockage | None:
 def user(container: PodContainer) -> Blockage | None:
     message, name = container.waiting.get("message", ""), cut(container.spec.get("image", ""))
     if "runAsUser breaks non-root policy" in message:
-        text = localized(
-            "is set to run as user 0, which runAsNonRoot forbids", "runAsNonRoot인데 사용자 0을 지정했습니다",
-        )
+        text = localized("is set to run as user 0, which runAsNonRoot forbids")
         return container.wrong_here_or_in_pod(text, "securityContext", "runAsUser")
     if "container has runAsNonRoot" not in message:
         return None
     if named := _NAMED_USER.search(message):
         text = localized(
-            "needs a numeric runAsUser: {image} only specifies the user name {user}",
-            "{image} 이미지에는 사용자 이름({user})만 있어 숫자로 된 runAsUser가 필요합니다",
-            image=name, user=cut(named[1]),
+            "needs a numeric runAsUser: {image} only specifies the user name {user}", image=name, user=cut(named[1]),
         )
     else:
-        text = localized(
-            "must run as non-root, but {image} runs as root and runAsUser is not set",
-            "root를 금지했지만 runAsUser가 없고 {image} 이미지는 root로 실행됩니다",
-            image=name,
-        )
+        text = localized("must run as non-root, but {image} runs as root and runAsUser is not set", image=name)
     return container.wrong_here_or_in_pod(text, "securityContext", "runAsNonRoot")
 
 
@@ -118,24 +95,15 @@ def command(container: PodContainer) -> Blockage | None:
     if end.get("reason") == "StartError" and (found := _NOT_EXECUTED.search(end.get("message", ""))):
         program = cut(found[1])
         text = (
-            localized("runs {program}, which is not executable", "{program}에 실행 권한이 없습니다", program=program)
+            localized("runs {program}, which is not executable", program=program)
             if "not found" not in found[2] and "no such file" not in found[2]
-            else localized(
-                "runs {program}, which {image} does not contain", "{image} 이미지에 없는 {program}(을/를) 실행합니다",
-                program=program, image=name,
-            )
+            else localized("runs {program}, which {image} does not contain", program=program, image=name)
         )
     elif end.get("exitCode") == COMMAND_NOT_FOUND and not container.status.get("ready"):
         field = "args" if container.spec.get("args") else "command"  # there the script is
-        text = localized(
-            "exits with code 127: the shell could not find a command (see the log)",
-            "종료 코드 127은 셸이 명령을 찾지 못했다는 뜻입니다. 로그를 확인하세요",
-        )
+        text = localized("exits with code 127: the shell could not find a command (see the log)")
     elif end.get("exitCode") == 0 and container.waiting.get("reason") == "CrashLoopBackOff" and not may_be_stopped:
-        text = localized(
-            "runs a program that exits, but the restart policy expects it to keep running",
-            "프로그램이 정상 종료하지만 재시작 정책 때문에 계속 다시 시작됩니다",
-        )
+        text = localized("runs a program that exits, but the restart policy expects it to keep running")
     else:
         return None
     return container.wrong(text, field)
@@ -152,7 +120,5 @@ def memory(evidence: Evidence, container: PodContainer) -> Blockage | None:
     shortages = evidence.events(node, "SystemOOM") if node is not None and exits else []
     if any(time_ns > exits[-1].time_ns - SAME_KILL_NS for time_ns, _ in shortages):
         return None
-    text = localized(
-        "needs more memory than its limit of {limit}", "메모리가 제한({limit})보다 많이 필요합니다", limit=cut(limit)
-    )
+    text = localized("needs more memory than its limit of {limit}", limit=cut(limit))
     return container.wrong_here_or_in_pod(text, *path)

@@ -91,5 +91,5 @@ def _healing(cluster: OfflineCluster) -> Iterator[Edit]:
 
 
 def _blockage(pod: Object, found: Diagnosis) -> Blockage:
-    text = localized("cannot be scheduled. {why}", "배치할 수 없습니다. {why}", why=found.sentence)
+    text = localized("cannot be scheduled. {why}", why=found.sentence)
     return Blockage(pod, found.path, text, "no-node", found.path == ("spec", "tolerations"), name=found.kind)

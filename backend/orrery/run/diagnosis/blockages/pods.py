@@ -63,8 +63,7 @@ def _readiness_gate(pod: Object) -> Blockage | None:
     for index, gate in enumerate(dig(pod, "spec", "readinessGates", default=())):
         if condition_is_true(pod, "ContainersReady") and not condition_is_true(pod, gate["conditionType"]):
             text = localized(
-                "is not ready until a controller sets its condition {name} to True",
-                "컨트롤러가 {name} 컨디션을 True로 설정해야 준비 상태가 됩니다", name=cut(gate["conditionType"]),
+                "is not ready until a controller sets its condition {name} to True", name=cut(gate["conditionType"]),
             )
             return Blockage(pod, ("spec", "readinessGates", index, "conditionType"), text)
     return None

@@ -89,9 +89,7 @@ def _unknown_name(container: PodContainer, probe: str) -> Blockage | None:
     if not isinstance(port, str) or port in named:
         return None
     text = localized(
-        "cannot run its {probe} probe: the container has no port named {port}",
-        "컨테이너에 이름이 {port}인 포트가 없어 {probe} 프로브를 실행할 수 없습니다",
-        probe=probe, port=cut(port),
+        "cannot run its {probe} probe: the container has no port named {port}", probe=probe, port=cut(port),
     )
     return container.wrong(with_existing(text, named, port), f"{probe}Probe", kind, "port")
 
@@ -107,25 +105,21 @@ def _failed(
     cause = cut(error.rpartition(": ")[2], 60)
 
     def wrong(problem: str, *path: str) -> Blockage:
-        text = localized(
-            "fails its {probe} probe: {problem}", "{probe} 프로브 실패: {problem}", probe=probe, problem=problem
-        )
+        text = localized("fails its {probe} probe: {problem}", probe=probe, problem=problem)
         return container.wrong(text, f"{probe}Probe", *path)
 
     if not kind or isinstance(port, str):
         return None
     if kind == "exec" and "command timed out" not in output:
-        silent = localized("the command exits with a non-zero code", "명령의 종료 코드가 0이 아닙니다")
+        silent = localized("the command exits with a non-zero code")
         return wrong(cut(error, 60) or silent, kind, "command")
     if status := _STATUS.search(output):
         problem = localized(
-            "the program responds to {path} with status {code}",
-            "프로그램이 {path}에 상태 코드 {code}(으로/로) 응답합니다", path=cut(handler.get("path", "/")),
-            code=status[1],
+            "the program responds to {path} with status {code}", path=cut(handler.get("path", "/")), code=status[1],
         )
         return wrong(problem, kind, "path") if status[1] == "404" else wrong(problem, kind)
     if "HTTP response to HTTPS client" in output:
-        problem = localized("port {port} speaks HTTP, not HTTPS", "{port} 포트는 HTTPS가 아니라 HTTP입니다", port=port)
+        problem = localized("port {port} speaks HTTP, not HTTPS", port=port)
         return wrong(problem, kind, "scheme")
     if handler.get("host"):
         return wrong(cause, kind)
@@ -135,21 +129,12 @@ def _failed(
     if REFUSED in output and not has_killed:
         return None
     if REFUSED in output and ports is not None:
-        problem = localized(
-            "the probe gives up before the program opens port {port}",
-            "프로그램이 {port} 포트를 열기 전에 실패로 판정합니다",
-            port=port,
-        )
+        problem = localized("the probe gives up before the program opens port {port}", port=port)
         return wrong(problem, "failureThreshold" if probe == "startup" else "initialDelaySeconds")
     if not is_unanswered and any(word in output for word in ("timed out", "Timeout", "timeout")):
-        return wrong(localized(
-            "the response does not arrive in time", "제한 시간 안에 응답이 없습니다",
-        ), "timeoutSeconds")
+        return wrong(localized("the response does not arrive in time"), "timeoutSeconds")
     return wrong(cause, kind)
 
 
 def _closed(port: int, ports: tuple[int, ...]) -> str:
-    return localized(
-        "port {port} refuses the connection; {instead}", "{port} 포트가 연결을 거부합니다. {instead}",
-        port=port, instead=listening(ports),
-    )
+    return localized("port {port} refuses the connection; {instead}", port=port, instead=listening(ports))

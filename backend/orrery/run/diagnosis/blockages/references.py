@@ -45,7 +45,6 @@ def _lacking(evidence: Evidence, pod: Object, reference: ConfigReference) -> Blo
         if elsewhere := [namespace_of(one) for one in evidence.all_of(resource) if name_of(one) == name]:
             text = localized(
                 "needs {kind} {name} in its own namespace, and cannot use the one in {other}",
-                "같은 네임스페이스의 {kind} {name}(이/가) 필요하며, {other}에 있는 것은 쓸 수 없습니다",
                 kind=resource.kind, name=cut(name), other=cut(elsewhere[0]),
             )
         return None if name == ROOT_CERTIFICATE else Blockage(pod, (*path, reference.name_field), text)
@@ -54,7 +53,7 @@ def _lacking(evidence: Evidence, pod: Object, reference: ConfigReference) -> Blo
     for place in () if "encrypted" in found else items or [("key",)]:
         if (key := dig(source, *place)) is not None and key not in keys:
             text = localized(
-                "needs the key {key}, which {kind} {name} does not have", "{kind} {name}에 {key} 키가 없습니다",
+                "needs the key {key}, which {kind} {name} does not have",
                 key=cut(key), kind=resource.kind, name=cut(name),
             )
             return Blockage(pod, (*path, *place), with_existing(text, keys, key))

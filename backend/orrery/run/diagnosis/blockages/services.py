@@ -18,7 +18,7 @@ def selector(evidence: Evidence, service: Object) -> Blockage | None:
         matching = [pod for pod in left if labels_of(pod).get(key) == value]
         if not matching:
             label, others = f"{key}={value}", similar_labels(key, left)
-            text: str = localized("finds no Pod with {label}", "{label}인 Pod를 찾지 못합니다", label=cut(label))
+            text: str = localized("finds no Pod with {label}", label=cut(label))
             text = with_existing(text, others, label)
             return Blockage(service, ("spec", "selector", key), text) if others else None
         left = matching
@@ -46,10 +46,7 @@ def deaf_pod(evidence: Evidence, service: Object, ready: Sequence[Object]) -> Bl
     for pod in ready:
         alone = ({**service, "spec": {**spec, "ports": [each]}} for each in ports)
         if ports and all(target_port(evidence, each, [pod]) for each in alone):
-            text = localized(
-                "also selects Pod {pod}, which does not serve its targetPort",
-                "targetPort를 열지 않은 Pod {pod}도 셀렉터에 맞습니다", pod=pod_name(name_of(pod)),
-            )
+            text = localized("also selects Pod {pod}, which does not serve its targetPort", pod=pod_name(name_of(pod)))
             return Blockage(service, ("spec", "selector"), text)
     return None
 
@@ -66,11 +63,7 @@ def _unknown_name(target: str, ready: Sequence[Object]) -> str:
     names = [port["name"] for each in containers for port in each.get("ports") or () if port.get("name")]
     if target in names:
         return ""
-    text = localized(
-        "forwards to a port named {port}, which no container has",
-        "어느 컨테이너에도 없는 포트 이름 {port}(으로/로) 전달합니다",
-        port=cut(target),
-    )
+    text = localized("forwards to a port named {port}, which no container has", port=cut(target))
     return with_existing(text, names, target)
 
 
@@ -81,7 +74,6 @@ def _other_protocol(target: str, protocol: str, ready: Sequence[Object]) -> str:
         return ""
     return localized(
         "forwards {protocol} to the port named {port}, but the container declares that port as {other}",
-        "{protocol} 요청을 {port} 포트로 전달하지만 컨테이너는 이 포트를 {other}(으로/로) 선언했습니다",
         protocol=protocol, port=cut(target), other=declared[0],
     )
 
@@ -93,8 +85,4 @@ def _closed(evidence: Evidence, target: int, ready: Sequence[Object]) -> str:
     is_dns = any(target in container.receivers for container in containers)  # its TCP port is not simulated apart
     if not all(pods) or ports is None or target in ports or is_dns:
         return ""
-    return localized(
-        "forwards to port {port}, where no Pod listens; {instead}",
-        "어느 Pod도 열지 않은 {port} 포트로 전달합니다. {instead}",
-        port=target, instead=listening(ports),
-    )
+    return localized("forwards to port {port}, where no Pod listens; {instead}", port=target, instead=listening(ports))

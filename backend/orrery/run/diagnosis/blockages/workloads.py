@@ -58,10 +58,7 @@ def _refusals(evidence: Evidence, workload: Object, message: str) -> Iterator[Bl
     for resource in (MUTATINGWEBHOOKCONFIGURATIONS, VALIDATINGWEBHOOKCONFIGURATIONS):
         for name in (one["name"] for each in evidence.all_of(resource) for one in each.get("webhooks") or ()):
             if failed_call(name) in message:
-                text = localized(
-                    "cannot create Pods while the webhook {name} is not responding",
-                    "웹훅 {name}(이/가) 응답하지 않는 동안에는 Pod가 생성되지 않습니다", name=cut(name),
-                )
+                text = localized("cannot create Pods while the webhook {name} is not responding", name=cut(name))
                 yield Blockage(workload, (), text, "webhook", name=name, needs_edit=False)
     namespace, path = namespace_of(workload), (*TEMPLATE, "spec", "serviceAccountName")
     if (account := dig(workload, *path)) and evidence.get(SERVICEACCOUNTS, namespace, account) is None:
@@ -72,7 +69,7 @@ def _refusals(evidence: Evidence, workload: Object, message: str) -> Iterator[Bl
     ])
     for refusal in cluster.checks.refusals(PodInfo(cluster.read_pod(_next_pod(workload)))):
         found = refusal.diagnosis
-        text = localized("is missing Pods. {why}", "Pod가 부족합니다. {why}", why=found.sentence)
+        text = localized("is missing Pods. {why}", why=found.sentence)
         field = found.path and (*TEMPLATE, *found.path)
         if found.quota is None:
             yield Blockage(workload, field, text, "refused")

@@ -16,17 +16,15 @@ _GENERAL: dict[Effect, Effect] = {"pinned": "some", "only": "some", "all": "some
 def span_text(span_ns: int) -> str:
     seconds = span_ns / SECOND
     if seconds >= 100:
-        return localized("{count} minutes", "{count}분", count=round(seconds / 60))
-    return localized(
-        "{count:g} s", "{count:g}초", count=int(seconds) if seconds >= 1 else max(0.01, round(seconds, 2))
-    )
+        return localized("{count} minutes", count=round(seconds / 60))
+    return localized("{count:g} s", count=int(seconds) if seconds >= 1 else max(0.01, round(seconds, 2)))
 
 
 def listed(names: Sequence[str]) -> str:
     *first, last = names
     if len(names) > MOST_NAMES:
-        return localized("{first} and {count} more", "{first} 외 {count}개", first=first[:2], count=len(names) - 2)
-    return localized("{first} and {last}", "{first} 및 {last}", first=first, last=last) if first else last
+        return localized("{first} and {count} more", first=first[:2], count=len(names) - 2)
+    return localized("{first} and {last}", first=first, last=last) if first else last
 
 
 def clauses(causes: Sequence[OutageCause], *, is_over: bool = False) -> list[str]:
@@ -49,10 +47,9 @@ def with_causes(statement: str, causes: Sequence[OutageCause], *, is_over: bool 
     if not found:
         return localized("{statement}.", statement=statement)
     if len(found) == 1:
-        return localized("{statement}: {cause}.", "{statement}. 원인: {cause}.", statement=statement, cause=found[0])
+        return localized("{statement}: {cause}.", statement=statement, cause=found[0])
     return localized(
         "{statement}, for {count} reasons: {causes}{more}.",
-        "{statement}. 원인 {count}가지: {causes}{more}.",
         statement=statement,
         count=len(found),
         causes=joined(found[:MOST_CAUSES]),

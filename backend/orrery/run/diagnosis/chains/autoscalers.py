@@ -17,10 +17,7 @@ def of_autoscaler(inquiry: WhyInquiry, autoscaler: Object) -> list[ChainLink]:
     if idle := unmanaged(inquiry, autoscaler):
         return idle
     if inquiry.report(autoscaler, MetricsMissing) is not None and (absent := _without_api(inquiry, autoscaler)):
-        text = localized(
-            "{name} gets no metrics, so it leaves the replicas alone",
-            "{name}(은/는) 메트릭을 받지 못해 레플리카 수를 그대로 둡니다", name=title(autoscaler),
-        )
+        text = localized("{name} gets no metrics, so it leaves the replicas alone", name=title(autoscaler))
         return [ChainLink(text), absent]
     own = [reported(each) for each in inquiry.reports(autoscaler)]
     return [*own, *_foreign_pods(inquiry, autoscaler, own[-1])] if own else [unknown(autoscaler)]
@@ -37,7 +34,6 @@ def _foreign_pods(inquiry: WhyInquiry, autoscaler: Object, last: ChainLink) -> l
         if others := [each for each in workloads if each != title(target)]:
             text = localized(
                 "it measures every Pod that the selector of {target} matches, and that includes {others}",
-                "{target}의 셀렉터에 맞는 Pod는 모두 측정하므로 {others}도 포함됩니다",
                 target=title(target), others=others[:2],
             )
             return [ChainLink(text, last.outlook)]
@@ -49,16 +45,13 @@ def _without_api(inquiry: WhyInquiry, autoscaler: Object) -> ChainLink | None:
     registered = {dig(each, "spec", "group"): each for each in inquiry.evidence.all_of(APISERVICES)}
     for metric in dig(autoscaler, "spec", "metrics", default=()):
         group = _GROUPS.get(metric["type"], _RESOURCE_METRICS)
-        server = "metrics-server" if group == _RESOURCE_METRICS else localized("a metrics adapter", "메트릭 어댑터")
+        server = "metrics-server" if group == _RESOURCE_METRICS else localized("a metrics adapter")
         if group not in registered:
-            text = localized(
-                "it needs {server} for the API {group}, and none is installed",
-                "{group} API를 제공할 {server}(이/가) 설치되어 있지 않습니다", server=server, group=group,
-            )
+            text = localized("it needs {server} for the API {group}, and none is installed", server=server, group=group)
             return ChainLink(text, "blocked")
         if not condition_is_true(registered[group], "Available"):
             service = dig(registered[group], "spec", "service", default={})
-            text = localized("the API {group} is not available", "{group} API를 사용할 수 없습니다", group=group)
+            text = localized("the API {group} is not available", group=group)
             behind = inquiry.found(SERVICES, service.get("namespace", ""), service.get("name", ""))
             return ChainLink(text, "blocked", behind)
     return None

@@ -19,10 +19,7 @@ MOST_CANDIDATES = 10  # that are examined for one link: replicas fail alike
 MOST_OBJECTS = 60  # that are examined for one chain
 _SEVERITY = ("settled", "unknown", "waits", "blocked")
 _INNER_STOP = re.compile(r"“.*?”|\. ([A-Z]\w*)")
-_FORGOTTEN = localized(
-    "Orrery no longer has the components' reasons for this instant",
-    "이 시점에 컴포넌트가 보고한 이유는 기록에서 지워졌습니다",
-)
+_FORGOTTEN = localized("Orrery no longer has the components' reasons for this instant")
 _RULES: dict[str, Callable[[WhyInquiry, Object], list[ChainLink]]] = {
     "Pod": pods.of_pod,
     "Node": nodes.of_node,

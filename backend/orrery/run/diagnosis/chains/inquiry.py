@@ -29,8 +29,8 @@ from orrery.run.facts.objects.reports import Report, Reports
 from orrery.run.facts.timeline.recent_events import RecentEvents
 
 NONE_WORKS = {
-    CONTROLLERS: localized("no controller manager is working", "동작하는 컨트롤러 매니저가 없습니다"),
-    SCHEDULER: localized("no scheduler is working", "동작하는 스케줄러가 없습니다"),
+    CONTROLLERS: localized("no controller manager is working"),
+    SCHEDULER: localized("no scheduler is working"),
 }
 
 
@@ -87,10 +87,7 @@ class WhyInquiry:
         lease = {"kind": LEASES.kind, "metadata": {"namespace": "kube-system", "name": component}}
         if (expiring := self.report(lease, LeaseExpiring)) is not None:
             return [reported(expiring)]
-        text = localized(
-            "the {name} has no working leader until an instance wins the Lease",
-            "인스턴스 하나가 Lease를 얻을 때까지 {name}에는 동작하는 리더가 없습니다", name=component,
-        )
+        text = localized("the {name} has no working leader until an instance wins the Lease", name=component)
         return [ChainLink(text)]
 
     def memory_mib(self, pod: Object) -> dict[str, int]:

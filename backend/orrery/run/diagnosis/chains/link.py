@@ -49,14 +49,13 @@ def diagnosed(found: Blockage | None) -> list[ChainLink]:
 def caused(statement: str, causes: Sequence[OutageCause]) -> ChainLink:
     """Returns a statement with the faults behind it."""
     found = joined(clauses(causes)[:MOST_CAUSES])
-    text = localized("{statement}, because {causes}", "{statement}(원인: {causes})", statement=statement, causes=found)
+    text = localized("{statement}, because {causes}", statement=statement, causes=found)
     return ChainLink(text, "blocked", causes=found, inputs=tuple(flow for each in causes for flow in each.inputs))
 
 
 def unknown(obj: Object) -> ChainLink:
     text = localized(
         "Orrery does not know why {name} is in this state: no component has given a reason at this instant",
-        "{name}(이/가) 왜 이 상태인지 Orrery는 알지 못합니다. 이 시점에 이유를 보고한 컴포넌트가 없습니다",
         name=title(obj),
     )
     return ChainLink(text, "unknown")

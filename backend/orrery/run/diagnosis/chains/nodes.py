@@ -23,10 +23,7 @@ from orrery.run.facts.objects.reports import Report
 from orrery.run.words.reasons.nodes import tainted_earlier
 from orrery.run.words.reasons.parts import quoted
 
-_STAYS_ON_DISK = localized(
-    "an eviction frees only a Pod's own files, not those in a hostPath or elsewhere on the disk",
-    "축출은 Pod 자신의 파일만 지우며, hostPath나 디스크의 다른 곳에 있는 파일은 남습니다",
-)
+_STAYS_ON_DISK = localized("an eviction frees only a Pod's own files, not those in a hostPath or elsewhere on the disk")
 
 
 def of_node(inquiry: WhyInquiry, node: Object) -> list[ChainLink]:
@@ -38,7 +35,6 @@ def of_node(inquiry: WhyInquiry, node: Object) -> list[ChainLink]:
     if ready.get("status") == "False":
         text = localized(
             "the kubelet has reported {name} as NotReady: {message}",
-            "kubelet이 {name}(을/를) NotReady로 보고했습니다: {message}",
             name=title(node), message=quoted(ready.get("message", "")),
         )
         return [ChainLink(text, "blocked"), *(silence or why_no_runtime(inquiry, name_of(node)))]
@@ -57,7 +53,7 @@ def why_silent(inquiry: WhyInquiry, node: Object) -> list[ChainLink]:
     unregistered = inquiry.report(node, RegistrationFailed)
     links = [reported(unregistered)] if unregistered is not None else []
     if causes := inquiry.silences.of_kubelet(name_of(node), inquiry.at_ns):
-        links.append(caused(localized("the kubelet cannot report", "kubelet이 상태를 보고하지 못합니다"), causes))
+        links.append(caused(localized("the kubelet cannot report"), causes))
     return links
 
 
@@ -69,9 +65,7 @@ def why_uninformed(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
 
 def why_no_runtime(inquiry: WhyInquiry, node: str) -> list[ChainLink]:
     causes = inquiry.silences.of_runtime(node, inquiry.at_ns)
-    statement = localized(
-        "the kubelet cannot start or stop containers", "kubelet이 컨테이너를 시작하거나 멈추지 못합니다"
-    )
+    statement = localized("the kubelet cannot start or stop containers")
     return [caused(statement, causes)] if causes else []
 
 
@@ -93,25 +87,18 @@ def _without_node(inquiry: WhyInquiry, node: Object) -> list[ChainLink]:
     name = name_of(node)
     host = inquiry.evidence.cluster.kernel.hosts.get(name)
     if host is not None and KUBELET not in host.processes:
-        text = localized(
-            "the machine {name} has no kubelet, so it is not a Node of the cluster",
-            "{name} 머신에는 kubelet이 없어 클러스터의 노드가 아닙니다", name=name,
-        )
+        text = localized("the machine {name} has no kubelet, so it is not a Node of the cluster", name=name)
         return [*_stopped_on(inquiry, name)] or [ChainLink(text, "settled")]
     orphans = [reported(each) for each in [inquiry.report(node, OrphansAwaited)] if each is not None]
     if (own := inquiry.report(node, NodeDeleted)) is not None and not why_silent(inquiry, node):
         return [reported(own), *orphans]
-    text = localized(
-        "there is no {name}: a kubelet creates its Node when it starts",
-        "{name}(이/가) 없습니다. 노드는 kubelet이 시작할 때 등록됩니다", name=title(node),
-    )
+    text = localized("there is no {name}: a kubelet creates its Node when it starts", name=title(node))
     return [ChainLink(text), *orphans, *why_silent(inquiry, node)]
 
 
 def _unheard(inquiry: WhyInquiry, node: Object, silence: list[ChainLink]) -> list[ChainLink]:
     text = localized(
         "{name} is NotReady, because the node controller had no heartbeat from it for {seconds} s",
-        "노드 컨트롤러가 {seconds}초 동안 하트비트를 받지 못해 {name}(은/는) NotReady입니다",
         name=title(node), seconds=_grace_s(inquiry),
     )
     links = [ChainLink(text, is_implied=True)]
@@ -119,10 +106,7 @@ def _unheard(inquiry: WhyInquiry, node: Object, silence: list[ChainLink]) -> lis
         links.append(reported(untainted))
     elif _is_tainted_earlier(inquiry, name_of(node)):
         links.append(ChainLink(tainted_earlier(name_of(node))))
-    no_fault = localized(
-        "Orrery knows of no fault that keeps its heartbeats away now",
-        "지금 하트비트를 막는 장애는 Orrery가 찾지 못했습니다",
-    )
+    no_fault = localized("Orrery knows of no fault that keeps its heartbeats away now")
     return [*links, *(silence or [ChainLink(no_fault, "unknown")])]
 
 
@@ -136,16 +120,12 @@ def _unnoticed(inquiry: WhyInquiry, node: Object) -> list[ChainLink]:
         return [reported(awaited)]
     if idle := inquiry.why_idle(CONTROLLERS):
         text = localized(
-            "{name} keeps its last status, because only the controller manager can mark it NotReady",
-            "노드를 NotReady로 표시하는 것은 컨트롤러 매니저여서 {name}에는 마지막 상태가 그대로 남아 있습니다",
-            name=title(node),
+            "{name} keeps its last status, because only the controller manager can mark it NotReady", name=title(node),
         )
         return [ChainLink(text, is_implied=True), *idle]
     text = localized(
         "Kubernetes has not noticed anything yet: the node controller marks {name} NotReady only after {seconds} s "
         "without a heartbeat",
-        "쿠버네티스는 아직 알아채지 못했습니다. 노드 컨트롤러는 하트비트가 {seconds}초 동안 없어야 {name}(을/를) "
-        "NotReady로 표시합니다",
         name=title(node), seconds=_grace_s(inquiry),
     )
     return [ChainLink(text)]
@@ -157,30 +137,23 @@ def _cordoned(inquiry: WhyInquiry, node: Object) -> ChainLink:
         if node_name_of(pod) == name_of(node) and (refusal := refusal_of(inquiry, pod)) is not None:
             refused += [pod] if pod_is_ready(pod) else budgets_of(inquiry, refusal)  # it would tell its own trouble
     if refused:
-        text = localized(
-            "{name} is cordoned, but cannot be drained completely",
-            "{name}(은/는) cordon 상태이지만 끝까지 드레인할 수는 없습니다", name=title(node),
-        )
+        text = localized("{name} is cordoned, but cannot be drained completely", name=title(node))
         return ChainLink(text, "blocked", refused)
     text = localized(
         "{name} is cordoned, so it gets no new Pods except those of DaemonSets, but a cordon alone evicts none",
-        "{name}(은/는) cordon 상태여서 DaemonSet 외의 새 Pod를 받지 않습니다. cordon만으로는 Pod가 축출되지 않습니다",
         name=title(node),
     )
     return ChainLink(text, "settled")
 
 
 def _ready(inquiry: WhyInquiry, node: Object) -> list[ChainLink]:
-    text = localized(
-        "{name} is Ready, because its kubelet keeps sending heartbeats",
-        "kubelet이 하트비트를 계속 보내므로 {name}(은/는) Ready입니다", name=title(node),
-    )
+    text = localized("{name} is Ready, because its kubelet keeps sending heartbeats", name=title(node))
     return [ChainLink(text, "settled"), *_stopped_on(inquiry, name_of(node))]
 
 
 def _stopped_on(inquiry: WhyInquiry, host: str) -> list[ChainLink]:
     causes = inquiry.silences.of_machine(host, inquiry.at_ns)
-    statement = localized("not everything on the machine works", "머신에서 동작하지 않는 것이 있습니다")
+    statement = localized("not everything on the machine works")
     return [caused(statement, causes)] if causes else []
 
 

@@ -32,9 +32,7 @@ from orrery.run.words.names import cut
 from orrery.run.words.reasons.parts import quoted
 
 _SERVING = (DEPLOYMENTS, STATEFULSETS, DAEMONSETS, REPLICASETS)
-_FINISHED_USER = localized(
-    "that Pod has finished, but it counts until it is deleted", "이 Pod는 끝났지만 삭제할 때까지는 사용 중으로 봅니다"
-)
+_FINISHED_USER = localized("that Pod has finished, but it counts until it is deleted")
 # The finalizers that the controller manager removes.
 _BUILT_IN = (
     "foregroundDeletion", "orphan", "kubernetes.io/pvc-protection", "kubernetes.io/pv-protection",
@@ -45,10 +43,7 @@ _BUILT_IN = (
 def unmanaged(inquiry: WhyInquiry, obj: Object) -> list[ChainLink]:
     """Returns why no controller looks after an object; nothing while the controller manager works."""
     idle = inquiry.why_idle(CONTROLLERS)
-    text = localized(
-        "no controller is looking after {name}, so its status may be out of date",
-        "지금은 {name}(을/를) 관리하는 컨트롤러가 없어 상태가 실제와 다를 수 있습니다", name=title(obj),
-    )
+    text = localized("no controller is looking after {name}, so its status may be out of date", name=title(obj))
     return [ChainLink(text), *idle] if idle else []
 
 
@@ -72,21 +67,17 @@ def of_deletion(inquiry: WhyInquiry, obj: Object) -> list[ChainLink]:
         text = localized(
             "{name} stays Terminating until its finalizer {finalizer} is removed, by the controller that added it or "
             "by hand",
-            "{name}(은/는) {finalizer} 파이널라이저를 담당 컨트롤러나 사용자가 제거할 때까지 Terminating에 머뭅니다",
             name=title(obj), finalizer=cut(foreign[0], 70),
         )
         return [ChainLink(text, "blocked")]
-    text = localized(
-        "{name} is being deleted, and waits for the controller manager to clean up",
-        "{name}(은/는) 삭제 중이며 컨트롤러 매니저의 정리를 기다립니다", name=title(obj),
-    )
+    text = localized("{name} is being deleted, and waits for the controller manager to clean up", name=title(obj))
     return [ChainLink(text), *inquiry.why_idle(CONTROLLERS)]
 
 
 def of_other(inquiry: WhyInquiry, obj: Object) -> list[ChainLink]:
     text = localized(
         "no component has reported that it waits for anything on {name}, and Orrery knows nothing more about its state",
-        "{name}에 대해 기다리는 것이 있다고 보고한 컴포넌트가 없으며, Orrery가 더 아는 것은 없습니다", name=title(obj),
+        name=title(obj),
     )
     return [reported(each) for each in inquiry.reports(obj)] or [ChainLink(text, "unknown")]
 
@@ -98,12 +89,9 @@ def of_service(inquiry: WhyInquiry, service: Object) -> list[ChainLink]:
     if causes := inquiry.silences.of_api(inquiry.at_ns):
         copy = localized(
             "CoreDNS and kube-proxy keep using their last copy of {name}, which they cannot update",
-            "CoreDNS와 kube-proxy는 {name}의 마지막 사본을 계속 사용하지만 갱신하지는 못합니다", name=title(service),
+            name=title(service),
         )
-        reboot = localized(
-            "after a worker reboots, its Pods cannot return without the API",
-            "워커가 재부팅되면 그 Pod는 API 없이는 돌아오지 못합니다",
-        )
+        reboot = localized("after a worker reboots, its Pods cannot return without the API")
         return [caused(copy, causes), ChainLink(reboot, "blocked")]
     if idle := unmanaged(inquiry, service):
         return idle
@@ -133,11 +121,10 @@ def _in_dns(service: Object, ready: int, count: int) -> str:
     if dig(service, "spec", "publishNotReadyAddresses"):
         return localized(
             "with publishNotReadyAddresses, DNS lists the Pods of {name} whether they are ready or not",
-            "publishNotReadyAddresses 때문에 DNS에는 {name}의 Pod가 준비 여부와 관계없이 나옵니다", name=title(service),
+            name=title(service),
         )
     return localized(
         "without publishNotReadyAddresses, DNS lists only the ready Pods of {name}: {ready} of {count}",
-        "publishNotReadyAddresses가 없으면 DNS에는 {name}의 Pod {count}개 중 준비된 {ready}개만 나옵니다",
         name=title(service), ready=ready, count=count,
     )
 
@@ -161,18 +148,16 @@ def _without_pods(inquiry: WhyInquiry, service: Object, first: ChainLink) -> lis
     if not meant:
         needed = localized(
             "a Pod has to be in the namespace {namespace} and have all of these labels: {labels}",
-            "Pod는 {namespace} 네임스페이스에 있고 다음 레이블을 모두 가져야 합니다: {labels}",
             namespace=cut(namespace_of(service)), labels=cut(",".join(f"{key}={value}" for key, value in selector), 80),
         )
         return [first, *(diagnosed(services.selector(inquiry.evidence, service)) or [ChainLink(needed, "blocked")])]
     text = localized(
         "{name} has no endpoints, because {workload}, which it selects, has no Pods",
-        "{name}(이/가) 선택하는 {workload}에 Pod가 없어 엔드포인트가 없습니다",
         name=title(service), workload=title(meant[0]),
     )
     if dig(meant[0], "spec", "replicas") != 0:
         return [ChainLink(text, leads_to=meant)]
-    scaled = localized("it is scaled to 0", "레플리카 수가 0으로 설정되어 있습니다")
+    scaled = localized("it is scaled to 0")
     return [ChainLink(text), ChainLink(scaled, "blocked", is_implied=True)]
 
 
@@ -180,15 +165,11 @@ def _without_address(inquiry: WhyInquiry, service: Object) -> list[ChainLink]:
     if dig(service, "spec", "type") != "LoadBalancer" or dig(service, "status", "loadBalancer", "ingress"):
         return []
     if inquiry.evidence.cluster.config.cloud is not None:
-        text = localized(
-            "{name} waits for the cloud to give it a load balancer",
-            "{name}(이/가) 클라우드의 로드 밸런서를 기다립니다",
-            name=title(service),
-        )
+        text = localized("{name} waits for the cloud to give it a load balancer", name=title(service))
         return [ChainLink(text)]
     text = localized(
         "the external IP of {name} stays pending, because this cluster has no cloud provider to create a load balancer",
-        "로드 밸런서를 만들 클라우드가 없어 {name}의 외부 IP는 pending에 머뭅니다", name=title(service),
+        name=title(service),
     )
     return [ChainLink(text, "blocked")]
 
@@ -207,7 +188,6 @@ def of_claim(inquiry: WhyInquiry, claim: Object) -> list[ChainLink]:
     if report is None and dig(claim, "status", "phase") == "Bound":
         text = localized(
             "{name} is bound to the volume {volume}, and keeps it until the claim itself is deleted",
-            "{name}(은/는) 볼륨 {volume}에 바인딩되었고, 클레임 자체를 삭제할 때까지 유지됩니다",
             name=title(claim), volume=cut(volume_name_of(claim)),
         )
         return [ChainLink(text, "settled")]
@@ -220,7 +200,6 @@ def of_claim(inquiry: WhyInquiry, claim: Object) -> list[ChainLink]:
         case storage.ConsumerAwaited() if placed := [*filter(node_name_of, users_of(inquiry, claim))]:
             text = localized(
                 "only the scheduler starts that binding, and {pod} has bypassed it with spec.nodeName",
-                "이 바인딩은 스케줄러만 시작하는데 {pod}(은/는) spec.nodeName으로 스케줄러를 건너뛰었습니다",
                 pod=title(placed[0]),
             )
             return [reported(report), ChainLink(text, "blocked")]
@@ -231,7 +210,6 @@ def of_claim(inquiry: WhyInquiry, claim: Object) -> list[ChainLink]:
             if failures:
                 text = localized(
                     "the provisioner cannot create a volume for {name}: {message}",
-                    "프로비저너가 {name}의 볼륨을 만들지 못합니다: {message}",
                     name=title(claim), message=quoted(max(failures, key=lambda each: each[0])[1].get("message", "")),
                 )
                 return [ChainLink(text, "blocked")]
@@ -250,23 +228,15 @@ def of_volume(inquiry: WhyInquiry, volume: Object) -> list[ChainLink]:
         return [reported(report)]
     phase, claim = dig(volume, "status", "phase"), dig(volume, "spec", "claimRef", default={})
     if phase == "Bound":
-        text = localized(
-            "{name} is bound to the claim {claim}", "{name}(은/는) 클레임 {claim}에 바인딩되어 있습니다",
-            name=title(volume), claim=cut(claim.get("name", "")),
-        )
+        text = localized("{name} is bound to the claim {claim}", name=title(volume), claim=cut(claim.get("name", "")))
         bound = inquiry.found(PERSISTENTVOLUMECLAIMS, claim.get("namespace", ""), claim.get("name", ""))
         return [ChainLink(text, "settled", [pod for each in bound for pod in users_of(inquiry, each)], is_implied=True)]
     if phase == "Available":
-        text = localized(
-            "{name} is Available, because no claim has matched it yet",
-            "아직 맞는 클레임이 없어 {name}(은/는) Available 상태입니다", name=title(volume),
-        )
+        text = localized("{name} is Available, because no claim has matched it yet", name=title(volume))
         return [ChainLink(text, "settled")]
     if message := dig(volume, "status", "message"):
         text = localized(
-            "the controller could not reclaim {name}: {message}",
-            "컨트롤러가 {name}(을/를) 반환하지 못했습니다: {message}",
-            name=title(volume), message=quoted(message),
+            "the controller could not reclaim {name}: {message}", name=title(volume), message=quoted(message),
         )
         return [ChainLink(text, "blocked")]
     return unmanaged(inquiry, volume) or [unknown(volume)]
@@ -285,7 +255,6 @@ def of_lease(inquiry: WhyInquiry, lease: Object) -> list[ChainLink]:
         return of_other(inquiry, lease)
     text = localized(
         "the instance on {holder} leads, because it holds the Lease and keeps renewing it",
-        "{holder}의 인스턴스가 Lease를 갖고 계속 갱신하므로 리더입니다",
         holder=inquiry.silences.leader(name_of(lease), inquiry.at_ns).source.partition("/")[0],
     )
     return [ChainLink(text, "settled")]

@@ -43,17 +43,11 @@ def _terminating(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
     name, node = title(pod), inquiry.node(node_name_of(pod))
     if not dig(pod, "metadata", "deletionGracePeriodSeconds") and dig(pod, "metadata", "finalizers"):
         return objects.of_deletion(inquiry, pod)
-    stays = localized(
-        "{name} stays Terminating until its kubelet confirms the deletion",
-        "{name}(은/는) kubelet이 삭제를 확인할 때까지 Terminating에 머뭅니다", name=name,
-    )
+    stays = localized("{name} stays Terminating until its kubelet confirms the deletion", name=name)
     if not uid_of(node):
         return [ChainLink(stays, leads_to=[node])]
     if causes := inquiry.silences.of_kubelet(node_name_of(pod), inquiry.at_ns):
-        statement = localized(
-            "{name} stays Terminating: its kubelet cannot confirm the deletion",
-            "kubelet이 삭제를 확인하지 못해 {name}(은/는) Terminating에 머뭅니다", name=name,
-        )
+        statement = localized("{name} stays Terminating: its kubelet cannot confirm the deletion", name=name)
         return [caused(statement, causes)]
     if no_runtime := nodes.why_no_runtime(inquiry, node_name_of(pod)):
         return [ChainLink(stays), *no_runtime]
@@ -67,20 +61,15 @@ def _ended(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
         text = localized(
             "{name} is Completed, because all of its containers have exited successfully, and it stays until somebody "
             "deletes it or its owner",
-            "{name}(은/는) 모든 컨테이너가 정상 종료해 Completed이며, 이 Pod나 소유자를 삭제할 때까지 남습니다",
             name=name,
         )
         return [ChainLink(text, "settled")]
     if message := dig(pod, "status", "message"):
         text = localized(
             "the kubelet has ended {name} for good ({why}): {message}",
-            "kubelet이 {name}(을/를) 완전히 중단했습니다({why}): {message}",
             name=name, why=dig(pod, "status", "reason", default="Failed"), message=quoted(message),
         )
-        bypassed = localized(
-            "the scheduler never checked whether it fits, because it came with spec.nodeName",
-            "spec.nodeName이 지정되어 있어 스케줄러가 자리를 확인하지 않았습니다",
-        )
+        bypassed = localized("the scheduler never checked whether it fits, because it came with spec.nodeName")
         is_unchecked = message.startswith("Pod was rejected") and not inquiry.evidence.facts(pod, "scheduled")
         return [ChainLink(each, "blocked") for each in ((text, bypassed) if is_unchecked else (text,))]
     for status in statuses(pod):
@@ -88,7 +77,6 @@ def _ended(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
         if (end := dig(status, "state", "terminated")) and end.get("exitCode") and not is_sidecar:
             text = localized(
                 "container {container} of {name} {ended}, and its restart policy does not start it again",
-                "{name}의 컨테이너 {container}(이/가) {ended}. 재시작 정책에 따라 다시 시작하지 않습니다",
                 container=cut(status["name"]), name=name, ended=ended(end["exitCode"], end.get("reason", "")),
             )
             wrong = diagnosed(blockages.of_pod(inquiry.evidence, pod))
@@ -102,11 +90,10 @@ def _pending(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
     if gates := dig(pod, "spec", "schedulingGates"):
         text = localized(
             "the scheduler ignores {name} until somebody removes its scheduling gate {gate}",
-            "스케줄링 게이트 {gate}(을/를) 제거할 때까지 스케줄러는 {name}(을/를) 처리하지 않습니다",
             name=name, gate=cut(gates[0]["name"]),
         )
         return [ChainLink(text, "blocked")]
-    waits = localized("{name} is waiting for the scheduler", "{name}(이/가) 스케줄러를 기다립니다", name=name)
+    waits = localized("{name} is waiting for the scheduler", name=name)
     is_default = dig(pod, "spec", "schedulerName", default="default-scheduler") == "default-scheduler"
     if is_default and (idle := inquiry.why_idle(SCHEDULER)):
         return [ChainLink(waits), *idle]
@@ -114,23 +101,19 @@ def _pending(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
     if node and (leaving := [each for each in inquiry.pods if node_name_of(each) == node and is_deleting(each)]):
         text = localized(
             "{name} is nominated for {node}, and waits until the Pods that make room there have ended",
-            "{name}(은/는) {node}에 지명되었고, 자리를 내주는 Pod가 끝나기를 기다립니다", name=name, node=node,
+            name=name, node=node,
         )
         return [ChainLink(text, leads_to=leaving)]
     claims = inquiry.found(PERSISTENTVOLUMECLAIMS, namespace_of(pod), *(claim for claim, _ in claims_of(pod)))
     unusable = [each for each in claims if objects.holds_pods_back(inquiry, each)]
     if unusable:
-        text = localized(
-            "{name} gets no node until it can use its claim", "{name}(은/는) 클레임을 쓸 수 있어야 노드를 배정받습니다",
-            name=name,
-        )
+        text = localized("{name} gets no node until it can use its claim", name=name)
         return [ChainLink(text, leads_to=unusable)]
     if found := diagnosed(blockages.of_pod(inquiry.evidence, pod)):
         return found
     if verdict.get("status") == "False":
         text = localized(
             "the scheduler has found no node for {name}: {message}",
-            "스케줄러가 {name}에 맞는 노드를 찾지 못했습니다: {message}",
             name=name, message=quoted(verdict.get("message", "").partition(" preemption:")[0]),
         )
         return [ChainLink(text, "blocked")]
@@ -148,28 +131,17 @@ def _on_lost_node(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
         return [reported(tolerated, [node])]
     if not uid_of(node):
         text = localized(
-            "{name} is bound to the Node {node}, which does not exist",
-            "{name}(은/는) 존재하지 않는 노드 {node}에 배정되어 있습니다", name=name, node=cut(node_name_of(pod)),
+            "{name} is bound to the Node {node}, which does not exist", name=name, node=cut(node_name_of(pod)),
         )
         return [ChainLink(text, leads_to=[node])]
     if inquiry.report(node, RegistrationFailed) is not None:
-        text = localized(
-            "{name} cannot be started again without the API server",
-            "{name}(은/는) API 서버 없이는 다시 시작될 수 없습니다", name=name,
-        )
+        text = localized("{name} cannot be started again without the API server", name=name)
         return [ChainLink(text), *nodes.why_silent(inquiry, node)]
     if is_lost:
-        text = localized(
-            "{name} stays on {node}, although that node is NotReady",
-            "{node}(이/가) NotReady이지만 {name}(은/는) 그대로 있습니다",
-            name=name, node=node_name_of(pod),
-        )
+        text = localized("{name} stays on {node}, although that node is NotReady", name=name, node=node_name_of(pod))
         idle = inquiry.why_idle(CONTROLLERS)
         return [ChainLink(text), *idle] if idle else [ChainLink(text, leads_to=[node])]
     if nodes.why_silent(inquiry, node):
-        text = localized(
-            "{name} only shows the last status that its kubelet has reported",
-            "{name}에는 kubelet이 마지막으로 보고한 상태가 표시될 뿐입니다", name=name,
-        )
+        text = localized("{name} only shows the last status that its kubelet has reported", name=name)
         return [ChainLink(text, leads_to=[node])]
     return []

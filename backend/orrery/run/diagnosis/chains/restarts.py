@@ -16,9 +16,7 @@ from orrery.run.words.reasons.parts import quoted
 _BY_SIGNAL = 128  # the lowest exit code that a signal causes
 _STOPPED = (137, 143)  # by SIGKILL and SIGTERM
 _KILLING = ("liveness", "startup")
-_WAS_HUNG = localized(
-    "its program was hung because of an injected fault", "주입한 장애로 프로그램이 응답하지 않았기 때문입니다"
-)
+_WAS_HUNG = localized("its program was hung because of an injected fault")
 
 
 def last(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
@@ -30,12 +28,10 @@ def last(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
         what = (
             ended(end.get("exitCode", 0), end.get("reason", ""))
             if probe is None
-            else localized("failed its {probe} probe", "{probe} 프로브에 실패했습니다", probe=probe.kind)
+            else localized("failed its {probe} probe", probe=probe.kind)
         )
         text = localized(
             "container {container} of {name} {ended}, so the kubelet restarted it in the same Pod (restarts: {count})",
-            "{name}의 컨테이너 {container}(이/가) {ended}. 그래서 kubelet이 같은 Pod에서 다시 시작했습니다(재시작 "
-            "{count}회)",
             container=cut(status["name"]), name=title(pod), count=status.get("restartCount", 0), ended=what,
         )
         was_hung = probe is not None and inquiry.has_fault(pod, status["name"], "hang-container", probe.time_ns)
@@ -60,16 +56,12 @@ def why_ended(inquiry: WhyInquiry, pod: Object, back_off: RestartBackOff) -> lis
     if failures := inquiry.evidence.events(pod, "FailedPostStartHook"):
         text = localized(
             "the kubelet kills a container whose postStart hook fails, and that has happened: {message}",
-            "postStart 훅이 실패하면 kubelet이 컨테이너를 종료하는데, 훅이 실패한 적이 있습니다: {message}",
             message=quoted(failures[-1][1].get("message", "")),
         )
         return [ChainLink(text, "blocked")]
     if (probe := _fatal_probe(inquiry, pod, back_off.container)) is None:
         return last_words(inquiry, pod, back_off.container, back_off.exit_code)
-    text = localized(
-        "the kubelet had stopped it, because it failed its {probe} probe",
-        "{probe} 프로브에 실패해 kubelet이 종료시킨 것입니다", probe=probe.kind,
-    )
+    text = localized("the kubelet had stopped it, because it failed its {probe} probe", probe=probe.kind)
     return [ChainLink(text, "blocked")]
 
 
@@ -80,16 +72,12 @@ def last_words(inquiry: WhyInquiry, pod: Object, container: str, exit_code: int)
         return []
     image = cut(container_of(pod, container).get("image", ""))
     if line := exits[-1].detail:
-        text = localized(
-            "its program ({image}) had logged {line}", "프로그램({image})이 종료 전에 남긴 로그는 {line}입니다",
-            image=image, line=quoted(line),
-        )
+        text = localized("its program ({image}) had logged {line}", image=image, line=quoted(line))
     elif exit_code >= _BY_SIGNAL:
         return []  # as after a power loss
     else:
         text = localized(
-            "Orrery does not know why its program ({image}) failed, because it logged nothing",
-            "프로그램({image})이 로그를 남기지 않아 실패한 이유는 Orrery도 알지 못합니다", image=image,
+            "Orrery does not know why its program ({image}) failed, because it logged nothing", image=image,
         )
     return [ChainLink(text, "blocked")]
 

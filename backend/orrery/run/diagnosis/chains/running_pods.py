@@ -30,11 +30,9 @@ from orrery.run.words.reasons.kubelet import ended
 
 NEAR_LIMIT = 0.8
 _MIB = 1 << 20
-_APPROACHING = localized("approaching", "제한에 가까워지고")
-_GROWING = localized("growing towards", "제한을 향해 늘고")
-_LEAKS = localized(
-    "its program is leaking memory because of an injected fault", "주입한 장애로 프로그램의 메모리가 누수되고 있습니다"
-)
+_APPROACHING = localized("approaching")
+_GROWING = localized("growing towards")
+_LEAKS = localized("its program is leaking memory because of an injected fault")
 _OF_WORKER = (
     reasons.RestartBackOff, reasons.StartFailed, reasons.ImagePulling, reasons.VolumesAwaited, reasons.InitAwaited,
     reasons.HookAwaited, reasons.ProbeAwaited, reasons.RuntimeFailed,
@@ -64,10 +62,7 @@ def of_pod(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
             case reasons.StartFailed() | reasons.ImagePulling() if wrong:
                 return wrong
             case reasons.StartFailed() | reasons.VolumesAwaited() if unbound := _unbound_claims(inquiry, pod):
-                text = localized(
-                    "{name} cannot start until its claim has a volume",
-                    "{name}(은/는) 클레임에 볼륨이 생겨야 시작할 수 있습니다", name=title(pod),
-                )
+                text = localized("{name} cannot start until its claim has a volume", name=title(pod))
                 return [ChainLink(text, leads_to=unbound)]
         return [reported(report), *wrong]
     if pod_is_ready(pod):
@@ -91,9 +86,7 @@ def _holder(inquiry: WhyInquiry, pod: Object, held: VolumeHeld) -> list[ChainLin
         if shares and node_name_of(other) == held.node and not pod_is_terminal(other):
             if not is_deleting(other) and (rollout := _kept_by_rollout(inquiry, pod, other)):
                 return rollout
-            text = localized(
-                "{name} uses it there", "그 노드에서 {name}(이/가) 이 볼륨을 쓰고 있습니다", name=title(other)
-            )
+            text = localized("{name} uses it there", name=title(other))
             return [ChainLink(text, "blocked", [other], is_implied=is_deleting(other))]
     return []
 
@@ -108,8 +101,6 @@ def _kept_by_rollout(inquiry: WhyInquiry, pod: Object, other: Object) -> list[Ch
     text = localized(
         "the old {name} uses it there, and the rolling update keeps that Pod until a new one is available "
         "(maxUnavailable={most}), so each waits for the other",
-        "그 노드에서 이전 {name}(이/가) 이 볼륨을 쓰는데, 롤링 업데이트는 새 Pod가 사용 가능해져야 이전 Pod를 "
-        "지우므로(maxUnavailable={most}) 서로를 기다립니다",
         name=title(other), most=held.reason.max_unavailable,
     )
     return [ChainLink(text, "blocked")]
@@ -119,11 +110,10 @@ def _static(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
     node, container = node_name_of(pod), pod["spec"]["containers"][0]["name"]
     text = localized(
         "{name} is a static Pod: the kubelet runs it from a file on {node}, and the API server only has a copy",
-        "{name}(은/는) 스태틱 Pod입니다. kubelet이 {node}의 파일로 실행하며 API 서버에는 사본만 있습니다",
         name=title(pod), node=node,
     )
     if causes := inquiry.silences.of_process(f"{node}/{container}", inquiry.at_ns):
-        return [caused(localized("{name} does not work", "{name}(이/가) 동작하지 않습니다", name=title(pod)), causes)]
+        return [caused(localized("{name} does not work", name=title(pod)), causes)]
     return [ChainLink(text, "settled")] if pod_is_ready(pod) else [unknown(pod)]
 
 
@@ -138,16 +128,12 @@ def _memory(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
             text = localized(
                 "the memory use of {name} is {trend} its limit ({used}Mi of {limit} when last measured), and a "
                 "container that reaches it is killed",
-                "{name}의 메모리 사용량이 {trend} 있으며(최근 측정값 {used}Mi, 제한 {limit}), 제한에 닿으면 "
-                "컨테이너가 강제 종료됩니다",
                 name=title(pod), used=mib, limit=limit, trend=_APPROACHING if is_near else _GROWING,
             )
             return [ChainLink(text), *([ChainLink(_LEAKS)] if leaks else [])]
         if leaks:
             text = localized(
                 "{name} uses {used}Mi and has no memory limit, so it can grow until its node runs short",
-                "{name}(은/는) {used}Mi를 쓰고 있고 메모리 제한이 없어 노드의 메모리가 부족해질 때까지 늘어날 수 "
-                "있습니다",
                 name=title(pod), used=mib,
             )
             return [ChainLink(text), ChainLink(_LEAKS)]
@@ -159,17 +145,12 @@ def _hung(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
         if inquiry.has_fault(pod, container["name"], "hang-container", inquiry.at_ns):
             text = localized(
                 "the program of {name} is hung because of an injected fault, but the Pod still counts as ready",
-                "주입한 장애로 {name}의 프로그램이 응답하지 않지만 Pod는 아직 준비 상태로 표시됩니다", name=title(pod),
+                name=title(pod),
             )
             if "livenessProbe" in container:
-                probed = localized(
-                    "the kubelet restarts it only if its liveness probe fails several times in a row",
-                    "kubelet은 liveness 프로브가 여러 번 연속으로 실패해야 다시 시작합니다",
-                )
+                probed = localized("the kubelet restarts it only if its liveness probe fails several times in a row")
                 return [ChainLink(text), ChainLink(probed)]
-            unprobed = localized(
-                "it has no liveness probe, so nothing will restart it", "liveness 프로브가 없어 다시 시작되지 않습니다"
-            )
+            unprobed = localized("it has no liveness probe, so nothing will restart it")
             return [ChainLink(text), ChainLink(unprobed, "blocked")]
     return []
 
@@ -177,15 +158,9 @@ def _hung(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
 def _well(inquiry: WhyInquiry, pod: Object) -> list[ChainLink]:
     parts = {"name": title(pod), "node": node_name_of(pod)}
     text = (
-        localized(
-            "{name} is running and ready on {node}, which the scheduler chose for it",
-            "{name}(은/는) 스케줄러가 고른 {node}에서 실행 중이고 준비되었습니다",
-            **parts,
-        )
+        localized("{name} is running and ready on {node}, which the scheduler chose for it", **parts)
         if inquiry.evidence.facts(pod, "scheduled")
-        else localized(
-            "{name} is running and ready on {node}", "{name}(은/는) {node}에서 실행 중이고 준비되었습니다", **parts
-        )
+        else localized("{name} is running and ready on {node}", **parts)
     )
     return [ChainLink(text, "settled")]
 
@@ -198,21 +173,19 @@ def _unready(pod: Object) -> list[ChainLink]:
         text = localized(
             "container {done} of {name} has exited, but {running} still runs, and a Pod ends only when all of its "
             "containers have",
-            "{name}의 컨테이너 {done}(은/는) 끝났지만 {running}(이/가) 아직 실행 중입니다. Pod는 모든 컨테이너가 "
-            "끝나야 끝납니다",
             done=cut(done[0]["name"]), name=title(pod), running=cut(running[0]),
         )
         return [ChainLink(text)]
     for status in done:
         end = status["state"]["terminated"]
         text = localized(
-            "container {container} of {name} {ended}", "{name}의 컨테이너 {container}(이/가) {ended}",
+            "container {container} of {name} {ended}",
             container=cut(status["name"]), name=title(pod), ended=ended(end.get("exitCode", 0), end.get("reason", "")),
         )
         return [ChainLink(text)]
     text = localized(
         "the kubelet on {node} is starting {name}, and has reported no obstacle",
-        "{node}의 kubelet이 {name}(을/를) 시작하는 중이며, 보고한 문제는 없습니다", node=node_name_of(pod),
+        node=node_name_of(pod),
         name=title(pod),
     )
     return [ChainLink(text, "unknown")]

@@ -39,7 +39,6 @@ _OF_DEPLOYMENT = (
 )
 ONLY_EVICTIONS = localized(
     "a budget limits only evictions, as in a drain, and cannot stop a rollout, a deletion or a failure",
-    "예산은 드레인 같은 축출만 제한하며 롤아웃이나 삭제, 장애는 막지 못합니다",
 )
 _LATE_S = 10  # a run that starts so long after its time has been made up
 
@@ -50,9 +49,7 @@ def of_deployment(inquiry: WhyInquiry, deployment: Object) -> list[ChainLink]:
     namespace, report = namespace_of(deployment), inquiry.report(deployment, *_OF_DEPLOYMENT)
     sets = [each for each in inquiry.evidence.all_of(REPLICASETS, namespace) if is_controlled_by(each, deployment)]
     if report is None and (failing := [*filter(inquiry.failure, sets)]):
-        text = localized(
-            "{name} waits for its ReplicaSet", "{name}(이/가) ReplicaSet을 기다립니다", name=title(deployment)
-        )
+        text = localized("{name} waits for its ReplicaSet", name=title(deployment))
         return [ChainLink(text, leads_to=failing)]
     if report is None:
         return _satisfied(inquiry, deployment, inquiry.pods_of(*sets))
@@ -111,28 +108,19 @@ def _satisfied(inquiry: WhyInquiry, workload: Object, own: list[Object]) -> list
     available = dig(workload, "status", "numberAvailable" if is_daemon else "availableReplicas", default=0)
     is_seen = dig(workload, "status", "observedGeneration") == dig(workload, "metadata", "generation")
     if not is_seen or available != wanted:
-        text = localized(
-            "the controller of {name} is working on it, and has reported no obstacle",
-            "컨트롤러가 {name}(을/를) 처리하는 중이며, 보고한 문제는 없습니다", name=name,
-        )
+        text = localized("the controller of {name} is working on it, and has reported no obstacle", name=name)
         return [ChainLink(text, "unknown", is_implied=True)]
     if not wanted and (left := [pod for pod in own if not pod_is_terminal(pod)]):
-        text = localized(
-            "{name} wants no Pods, but not all of them have ended yet",
-            "{name}에는 Pod가 필요 없지만 아직 끝나지 않은 Pod가 있습니다", name=name,
-        )
+        text = localized("{name} wants no Pods, but not all of them have ended yet", name=name)
         return [ChainLink(text, leads_to=left)]
     if wanted:
         text = localized(
             "{name} wants {wanted} and has that many available, so its controller has nothing to do",
-            "{name}에 필요한 {wanted}가 모두 사용 가능해 컨트롤러가 할 일이 없습니다", name=name,
+            name=name,
             wanted=has_pods(wanted),
         )
     else:
-        text = localized(
-            "{name} is scaled to 0, so it runs no Pods", "{name}(은/는) 레플리카가 0개여서 Pod를 실행하지 않습니다",
-            name=name,
-        )
+        text = localized("{name} is scaled to 0, so it runs no Pods", name=name)
     first = ChainLink(text, "settled", _suspects(inquiry, workload, own), is_implied=True)
     if (autoscaler := autoscaler_of(inquiry, workload)) is not None and inquiry.reports(autoscaler):
         scaled = of_autoscaler(inquiry, autoscaler)
@@ -163,21 +151,17 @@ def of_job(inquiry: WhyInquiry, job: Object) -> list[ChainLink]:
         case reasons.JobSucceeded():
             text = localized(
                 "without ttlSecondsAfterFinished, it and its Pods stay until a person or a CronJob deletes it",
-                "ttlSecondsAfterFinished가 없어 사용자나 CronJob이 삭제할 때까지 Job과 Pod가 남습니다",
             )
             return [reported(report), ChainLink(text, "settled")]
         case reasons.JobFailed() if not own:
             text = localized(
                 "it has no Pods left: when a Job fails, its controller deletes those that still wait, run or "
                 "restart (OnFailure), and their logs go with them",
-                "Job이 실패하면 컨트롤러가 대기·실행·재시작(OnFailure) 중인 Pod를 로그와 함께 삭제합니다. 남은 "
-                "Pod는 없습니다",
             )
             return [reported(report), ChainLink(text, "blocked")]
         case reasons.JobRunning() if pending := [*filter(_has_never_run, own)]:
             text = localized(
                 "{name} waits for a Pod to start, and a Pod that cannot start never counts against backoffLimit",
-                "{name}(은/는) Pod가 시작되기를 기다리며, 시작하지 못하는 Pod는 backoffLimit에 계산되지 않습니다",
                 name=title(job),
             )
             return [ChainLink(text, leads_to=pending)]
@@ -186,7 +170,6 @@ def of_job(inquiry: WhyInquiry, job: Object) -> list[ChainLink]:
         case reasons.JobPodsEnding() if verdict := find_condition(job, "FailureTarget"):
             text = localized(
                 "{name} will be marked as failed once its Pods have ended: {message}",
-                "{name}(은/는) Pod가 모두 끝나면 실패로 표시됩니다: {message}",
                 name=title(job), message=quoted(verdict.get("message", "")),
             )
             return [replace(reported(report, [*filter(is_deleting, own)]), text=text)]
@@ -211,8 +194,6 @@ def of_cron_job(inquiry: WhyInquiry, cron_job: Object) -> list[ChainLink]:
         text = localized(
             "{name} has {count} unfinished Jobs, because concurrencyPolicy=Allow starts every run, and the history "
             "limits remove only finished ones",
-            "concurrencyPolicy=Allow는 매번 새 Job을 시작하고 기록 한도는 끝난 Job만 지우므로 {name}에 끝나지 않은 "
-            "Job이 {count}개 있습니다",
             name=title(cron_job), count=active,
         )
         return [ChainLink(text, leads_to=jobs[::-1])]
@@ -234,8 +215,6 @@ def _made_up(jobs: list[Object]) -> list[ChainLink]:
     text = localized(
         "its last Job started {seconds} s late: a run that was missed, as under concurrencyPolicy=Forbid or a "
         "suspension, is made up as soon as possible, unless startingDeadlineSeconds has passed",
-        "마지막 Job은 {seconds}초 늦게 시작했습니다. concurrencyPolicy=Forbid나 일시 중지 등으로 놓친 실행은 "
-        "startingDeadlineSeconds가 지나지 않았다면 가능해지는 즉시 시작됩니다",
         seconds=late_s,
     )
     return [ChainLink(text, "settled", jobs[-1:])]

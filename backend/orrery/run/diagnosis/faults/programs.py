@@ -10,10 +10,10 @@ from orrery.run.facts.workloads.status import container_of, statuses
 
 LINGERS_NS = 30 * SECOND  # for so long after a fault, failed probes are still put down to it
 SYMPTOMS_OF: dict[ContainerFault, str] = {
-    "crash-container": localized("crashed because of an injected fault", "주입한 장애로 비정상 종료했습니다"),
-    "crash-loop": localized("kept crashing because of an injected fault", "주입한 장애로 비정상 종료를 반복했습니다"),
-    "hang-container": localized("stopped responding because of an injected fault", "주입한 장애로 응답을 멈췄습니다"),
-    "leak-memory": localized("ran out of memory after an injected leak", "주입한 누수로 메모리가 부족해졌습니다"),
+    "crash-container": localized("crashed because of an injected fault"),
+    "crash-loop": localized("kept crashing because of an injected fault"),
+    "hang-container": localized("stopped responding because of an injected fault"),
+    "leak-memory": localized("ran out of memory after an injected leak"),
 }
 
 
@@ -58,14 +58,11 @@ def why_not_restarted(fault: InjectedFault, pod: Object) -> str:
     if running.has_postponed_signal or (spec.get("startupProbe") and not has_started):
         return ""
     if not (probe := spec.get("livenessProbe")):
-        return localized("Its container has no liveness probe.", "컨테이너에 liveness 프로브가 없습니다.")
+        return localized("Its container has no liveness probe.")
     if probe.get("tcpSocket"):
-        return localized(
-            "Its liveness probe only opens a TCP connection, which still succeeds.",
-            "liveness 프로브가 TCP 연결만 확인하는데, 연결은 여전히 성공합니다.",
-        )
+        return localized("Its liveness probe only opens a TCP connection, which still succeeds.")
     round_s = max(probe.get("periodSeconds", 10), probe.get("timeoutSeconds", 1))
     notices_s = probe.get("initialDelaySeconds", 0) + (probe.get("failureThreshold", 3) + 1) * round_s
     if running.host.kernel.now_ns - fault.from_ns > notices_s * SECOND:
-        return localized("Its liveness probe has not detected the hang.", "liveness 프로브가 이를 감지하지 못했습니다.")
+        return localized("Its liveness probe has not detected the hang.")
     return ""

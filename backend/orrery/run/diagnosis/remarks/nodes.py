@@ -26,21 +26,15 @@ def on_node(inquiry: WhyInquiry, node: Object) -> Iterator[str]:
     if dig(node, "spec", "unschedulable"):
         yield from filter(None, map(why_not_drained, movable))
         if own and not movable:
-            yield localized(
-                "only DaemonSet Pods and static Pods are left, which even a drain does not evict",
-                "드레인해도 축출되지 않는 DaemonSet Pod와 스태틱 Pod만 남아 있습니다",
-            )
+            yield localized("only DaemonSet Pods and static Pods are left, which even a drain does not evict")
         return
     if taints := [_written(each) for each in dig(node, "spec", "taints", default=()) if each["effect"] in _CLOSING]:
         yield localized(
             "only Pods that tolerate {taints} are scheduled there, and only a NoExecute taint evicts those that "
             "already run",
-            "{taints}에 톨러레이션이 있는 Pod만 배치되며, 실행 중인 Pod는 NoExecute 테인트로만 축출됩니다",
             taints=taints[:2],
         )
     yield localized(
         "Kubernetes never moves running Pods to even out the nodes, so a new or recovered node gets only Pods that "
         "are created later",
-        "쿠버네티스는 균형을 맞추려고 실행 중인 Pod를 옮기지 않으므로, 새 노드나 복구된 노드에는 그 뒤에 만든 Pod만 "
-        "배치됩니다",
     )

@@ -33,33 +33,22 @@ def on_pod(inquiry: WhyInquiry, pod: Object) -> Iterator[str]:
         yield localized(
             "no controller owns it any more, as happens when its labels are changed or its owner is deleted with "
             "--cascade=orphan, so nothing counts, updates or removes it",
-            "레이블을 바꾸거나 소유자를 --cascade=orphan으로 삭제했을 때처럼 소유한 컨트롤러가 없어져, 이 Pod는 "
-            "레플리카로 계산되지도 교체되지도 않습니다",
         )
     yield from _placement(pod, node)
     if owner is not None and owner["kind"] in ("ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet"):
         yield localized(
-            "a Pod never moves to another node, and its {kind} replaces every Pod that is deleted",
-            "Pod는 다른 노드로 옮겨지지 않으며, 삭제하면 {kind}(이/가) 새 Pod를 만듭니다", kind=owner["kind"],
+            "a Pod never moves to another node, and its {kind} replaces every Pod that is deleted", kind=owner["kind"],
         )
-    yield localized(
-        "a Pod is placed only once, so it does not move when nodes or their labels change",
-        "Pod는 한 번만 배치되므로 노드나 레이블이 바뀌어도 옮겨지지 않습니다",
-    )
+    yield localized("a Pod is placed only once, so it does not move when nodes or their labels change")
 
 
 def why_not_drained(pod: Object) -> str:
     """Returns the rule by which `kubectl drain` refuses a Pod; "" if it has none."""
     if controller_of(pod) is None:
-        return localized(
-            "a drain needs --force for {name}, which no controller would replace",
-            "{name}(은/는) 대체해 줄 컨트롤러가 없어 kubectl drain에 --force가 필요합니다", name=title(pod),
-        )
+        return localized("a drain needs --force for {name}, which no controller would replace", name=title(pod))
     if any("emptyDir" in each for each in pod["spec"].get("volumes") or ()):
         return localized(
-            "a drain needs --delete-emptydir-data for {name}, whose emptyDir would be lost",
-            "{name}의 emptyDir 데이터가 사라지므로 kubectl drain에 --delete-emptydir-data가 필요합니다",
-            name=title(pod),
+            "a drain needs --delete-emptydir-data for {name}, whose emptyDir would be lost", name=title(pod),
         )
     return ""
 
@@ -70,14 +59,8 @@ def is_of_daemon_set(pod: Object) -> bool:
 
 def _on_cordoned_node(pod: Object) -> str:
     if is_of_daemon_set(pod):
-        return localized(
-            "a DaemonSet's Pods tolerate a cordon, and kubectl drain does not evict them",
-            "DaemonSet의 Pod는 cordon을 견디며 kubectl drain도 이 Pod를 축출하지 않습니다",
-        )
-    return why_not_drained(pod) or localized(
-        "its node is cordoned, but that only keeps new Pods away",
-        "노드가 cordon 상태이지만 이는 새 Pod만 막습니다",
-    )
+        return localized("a DaemonSet's Pods tolerate a cordon, and kubectl drain does not evict them")
+    return why_not_drained(pod) or localized("its node is cordoned, but that only keeps new Pods away")
 
 
 def _placement(pod: Object, node: Object) -> Iterator[str]:
@@ -86,28 +69,21 @@ def _placement(pod: Object, node: Object) -> Iterator[str]:
         yield localized(
             "the NoSchedule taint {taint} counts only when a node is chosen, so it affects neither running Pods nor "
             "those with a nodeName",
-            "NoSchedule 테인트 {taint}(은/는) 노드를 고를 때만 적용되므로 이미 실행 중이거나 nodeName을 지정한 Pod에는 "
-            "영향이 없습니다",
             taint=cut(taint["key"]),
         )
     if not selected_nodes(pod, [node]):
         yield localized(
             "its node no longer matches its node selector or affinity, but those apply only when a Pod is placed",
-            "노드가 더는 노드 셀렉터나 어피니티에 맞지 않지만, 이 조건은 배치할 때만 적용됩니다",
         )
     spread = (each["whenUnsatisfiable"] for each in spec.get("topologySpreadConstraints") or ())
     if any(dig(each, _PREFERRED) for each in dig(spec, "affinity", default={}).values()) or "ScheduleAnyway" in spread:
         yield localized(
             "a preferred affinity or a ScheduleAnyway spread only adds to a node's score, so other scores can "
             "outweigh it",
-            "preferred 어피니티나 ScheduleAnyway 분산은 노드에 점수를 더할 뿐이어서 다른 점수에 밀릴 수 있습니다",
         )
     is_tolerant = any(not each.get("key", "").startswith("node.kubernetes.io/") for each in tolerations)
     if is_tolerant and not is_of_daemon_set(pod) and not dig(node, "spec", "taints"):
-        yield localized(
-            "a toleration allows a tainted node, but only a node selector or affinity draws a Pod there",
-            "톨러레이션은 테인트가 있는 노드를 허용할 뿐이며, 그 노드로 보내려면 노드 셀렉터나 어피니티가 필요합니다",
-        )
+        yield localized("a toleration allows a tainted node, but only a node selector or affinity draws a Pod there")
 
 
 def _changed_settings(inquiry: WhyInquiry, pod: Object) -> Iterator[str]:
@@ -125,18 +101,14 @@ def _update_rule(pod: Object, reference: ConfigReference) -> LocalizedText:
     if not reference.is_volume:
         return localized(
             "{source} has changed since it started, but environment variables are read only when a container starts",
-            "시작한 뒤에 {source}(이/가) 바뀌었지만 환경 변수는 컨테이너가 시작할 때만 읽습니다",
         )
     mounts = (mount for _, container in containers_of(pod) for mount in container.get("volumeMounts") or ())
     own = (each for each in mounts if each["name"] == reference.holder["name"])
     if any(each.get("subPath") or each.get("subPathExpr") for each in own):
         return localized(
             "{source} has changed since it started, but a file that is mounted with subPath is never updated",
-            "시작한 뒤에 {source}(이/가) 바뀌었지만 subPath로 마운트한 파일은 갱신되지 않습니다",
         )
     return localized(
         "{source} has changed since it started: the kubelet updates its files at a periodic sync, but does not "
         "restart the program",
-        "시작한 뒤에 {source}(이/가) 바뀌었습니다. kubelet은 주기적으로 파일을 갱신하지만 프로그램을 다시 시작하지는 "
-        "않습니다",
     )

@@ -26,20 +26,15 @@ def on_claim(inquiry: WhyInquiry, claim: Object) -> Iterator[str]:
         elif quantity.compare(capacity_of(volume), requested_by(claim)) > 0:
             yield localized(
                 "it asked for {asked}, but a claim always gets a whole volume, here of {size}",
-                "{asked}(을/를) 요청했지만 클레임은 볼륨을 통째로 받으므로 {size}입니다",
                 asked=requested_by(claim), size=capacity_of(volume),
             )
         is_once = dig(claim, "spec", "accessModes") == ["ReadWriteOnce"]
         if is_once and len(users) > 1 and len({*map(node_name_of, users)}) == 1:
-            yield localized(
-                "ReadWriteOnce means one node, not one Pod, so Pods on the same node share it",
-                "ReadWriteOnce는 Pod 하나가 아니라 노드 하나를 뜻하므로 같은 노드의 Pod는 함께 쓸 수 있습니다",
-            )
+            yield localized("ReadWriteOnce means one node, not one Pod, so Pods on the same node share it")
         if not users and not owners_of(claim):
             yield localized(
                 "no Pod uses it, but by default a claim outlives its Pods, even if a StatefulSet is scaled down or "
                 "deleted",
-                "사용하는 Pod는 없지만, 기본 설정에서는 StatefulSet을 줄이거나 삭제해도 클레임은 남습니다",
             )
 
 
@@ -49,8 +44,6 @@ def _passed_over(inquiry: WhyInquiry, claim: Object) -> Iterator[str]:
             yield localized(
                 "it cannot use {other}, which is not of its class {name}; a claim that names no class gets the default "
                 "one",
-                "{other}(은/는) 클래스가 {name}(이/가) 아니어서 쓸 수 없습니다. 클래스를 적지 않은 클레임은 기본 "
-                "클래스를 받습니다",
                 other=title(other), name=cut(class_of(claim)),
             )
 
@@ -59,14 +52,9 @@ def on_volume(inquiry: WhyInquiry, volume: Object) -> Iterator[str]:
     if dig(volume, "status", "phase") != "Available":
         return
     if reserved := dig(volume, "spec", "claimRef", "name"):
-        yield localized(
-            "its claimRef reserves it for the claim {claim}", "claimRef 때문에 클레임 {claim}에만 바인딩됩니다",
-            claim=cut(reserved),
-        )
+        yield localized("its claimRef reserves it for the claim {claim}", claim=cut(reserved))
     for claim in sorted(inquiry.evidence.all_of(PERSISTENTVOLUMECLAIMS), key=is_bound):
         if why := mismatch(volume, claim):
             yield localized(
-                "the claim {claim}, for example, cannot use it: {why}",
-                "예를 들어 클레임 {claim}에는 맞지 않습니다: {why}",
-                claim=cut(name_of(claim)), why=quoted(why),
+                "the claim {claim}, for example, cannot use it: {why}", claim=cut(name_of(claim)), why=quoted(why),
             )

@@ -138,7 +138,7 @@ def _change(weakness: Weakness) -> tuple[str, dict[str, Any]] | None:
     """Its label, and a JSON merge patch for the workload's spec."""
     workload = weakness.workload.document
     if weakness.has_one_replica:
-        label = localized("Try again with two replicas", "레플리카 2개로 다시 해 보기")
+        label = localized("Try again with two replicas")
         return None if keeps_data(workload) else (label, {"replicas": 2})
     spec = dig(workload, "spec", "template", "spec", default={})
     rules = ("nodeName", "nodeSelector", "affinity", "topologySpreadConstraints")
@@ -148,5 +148,5 @@ def _change(weakness: Weakness) -> tuple[str, dict[str, Any]] | None:
         "maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "ScheduleAnyway",
         "labelSelector": dig(workload, "spec", "selector"), "matchLabelKeys": ["pod-template-hash"],
     }
-    label = localized("Try again with the Pods spread out", "Pod를 분산해 다시 해 보기")
+    label = localized("Try again with the Pods spread out")
     return label, {"template": {"spec": {"topologySpreadConstraints": [rule]}}}

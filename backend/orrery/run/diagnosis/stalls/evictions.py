@@ -15,10 +15,7 @@ from orrery.run.diagnosis.chains.nodes import refusal_of
 from orrery.run.facts.objects.reports import Reports
 from orrery.run.words.reasons.nodes import tainted_earlier
 
-_REMEDY = localized(
-    "Add replicas or relax the budget to let kubectl drain finish.",
-    "레플리카를 늘리거나 예산을 낮추면 kubectl drain이 끝납니다.",
-)
+_REMEDY = localized("Add replicas or relax the budget to let kubectl drain finish.")
 
 
 def stopped_evictions(inquiry: WhyInquiry, reports: Reports) -> OutageRecord | None:
@@ -29,15 +26,9 @@ def stopped_evictions(inquiry: WhyInquiry, reports: Reports) -> OutageRecord | N
     chain, tainted = [reported(holding[-1])], holding[-1].reason.tainted
     if tainted:
         chain.append(ChainLink(tainted_earlier(listed(tainted))))
-        what = localized(
-            "Nodes are NotReady, but Kubernetes starts no further evictions.",
-            "NotReady 노드가 있지만 새 축출은 시작되지 않습니다.",
-        )
+        what = localized("Nodes are NotReady, but Kubernetes starts no further evictions.")
     else:
-        what = localized(
-            "Nodes are NotReady, but their Pods are not being evicted.",
-            "NotReady 노드가 있지만 Pod는 축출되지 않습니다.",
-        )
+        what = localized("Nodes are NotReady, but their Pods are not being evicted.")
     return OutageRecord(id="outage/eviction", kind="eviction", what=words(what), why=in_sentences(chain))
 
 
@@ -52,7 +43,6 @@ def blocked_drain(inquiry: WhyInquiry, reports: Reports) -> OutageRecord | None:
     node = node_name_of(pods[0])
     what = localized(
         "{node} is not fully drained: {pods} of its Pods cannot be evicted.",
-        "노드 {node}의 드레인이 끝나지 않았습니다. Pod {pods}개를 축출할 수 없습니다.",
         node=node, pods=sum(node_name_of(each) == node for each in pods),
     )
     why = joined_words(in_sentences(chain_of(inquiry, pods[0])[:2]), words(_REMEDY))

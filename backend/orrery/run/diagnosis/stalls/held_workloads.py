@@ -51,7 +51,7 @@ class HeldWorkloads:
         if chain[-1].outlook != "blocked":
             return None
         title = words(
-            localized("{name} is stuck.", "{name}(이/가) 진행되지 못하고 있습니다.", name=display_name(stored.document))
+            localized("{name} is stuck.", name=display_name(stored.document))
         )
         return ProblemRecord(
             id=f"problem/{stored.id}", about="workload", address=f"object:{stored.id}", title=title,
@@ -63,14 +63,9 @@ class HeldWorkloads:
         has_template = why.child == "Pod" and top.resource.kind != "CronJob"
         found = workloads.of_refusal(inquiry.evidence, top.document, why.message) if has_template else None
         title = (
-            localized(
-                "A ResourceQuota does not allow any more {child}s for {name}.",
-                "ResourceQuota 때문에 {name}의 {child}(을/를) 더 만들 수 없습니다.",
-            )
+            localized("A ResourceQuota does not allow any more {child}s for {name}.")
             if "exceeded quota" in why.message and found is not None
-            else localized(
-                "The API server has rejected {child}s for {name}.", "API 서버가 {name}의 {child} 생성을 거부했습니다."
-            )
+            else localized("The API server has rejected {child}s for {name}.")
         ).filled({"child": why.child, "name": display_name(top.document)})
         told = words(found.sentence()) if found is not None else in_sentences(chain_of(inquiry, stored.document))
         return ProblemRecord(

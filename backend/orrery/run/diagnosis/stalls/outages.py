@@ -34,21 +34,12 @@ STALLS_KEPT = 500
 _WITHOUT_API = ("api", "quorum", "entry")
 _WITHOUT_CONTROLLERS = ("api", "quorum", "controllers")
 _REPLACED = ("deleted", "evicted", "preempted", "starting", "not-scheduled", "not-created", "workers-off")
-_NO_API = localized(
-    "The cluster cannot be read or changed: no Pods are scheduled or replaced.",
-    "클러스터를 읽거나 바꿀 수 없어 Pod의 스케줄링과 대체가 멈췄습니다.",
-)
-_CANNOT_SERVE = localized("It cannot serve requests", "요청을 처리할 수 없습니다")
-_WITHOUT_SERVER = localized(
-    "It depends on the API server on its own host, which is not responding",
-    "같은 호스트의 API 서버만 사용하는데, 그 서버가 응답하지 못합니다",
-)
-_UNREACHED = localized("The load balancer cannot reach it", "로드 밸런서가 이 서버에 연결하지 못합니다")
-_NO_ENTRY = localized("The load balancer is not forwarding any traffic", "로드 밸런서가 요청을 전달하지 못합니다")
-_NOT_EVICTED = localized(
-    "So many nodes are NotReady that Kubernetes starts no further evictions.",
-    "NotReady 노드가 너무 많아 쿠버네티스가 새 축출을 시작하지 않습니다.",
-)
+_NO_API = localized("The cluster cannot be read or changed: no Pods are scheduled or replaced.")
+_CANNOT_SERVE = localized("It cannot serve requests")
+_WITHOUT_SERVER = localized("It depends on the API server on its own host, which is not responding")
+_UNREACHED = localized("The load balancer cannot reach it")
+_NO_ENTRY = localized("The load balancer is not forwarding any traffic")
+_NOT_EVICTED = localized("So many nodes are NotReady that Kubernetes starts no further evictions.")
 
 
 class Outages:
@@ -140,25 +131,19 @@ class Outages:
             yield _record("api", _NO_API, localized(
                 "None of the {count} API servers is working. Running Pods keep running, and CoreDNS and kube-proxy use "
                 "their last copy, but the Pods of a worker that reboots cannot return.",
-                "API 서버 {count}개가 모두 동작하지 않습니다. 실행 중인 Pod는 멈추지 않고 CoreDNS와 kube-proxy도 "
-                "마지막 "
-                "사본을 계속 사용하지만, 재부팅된 워커의 Pod는 돌아오지 못합니다.",
                 count=len(servers),
             ))
             return
         if (no_writes := self._no_writes(self._quorum.now())) is not None:
             yield _record(
                 "quorum",
-                localized(
-                    "Nothing can be written, so no Pods are scheduled or replaced.",
-                    "아무것도 쓸 수 없어 Pod의 스케줄링과 대체가 멈췄습니다.",
-                ),
+                localized("Nothing can be written, so no Pods are scheduled or replaced."),
                 no_writes,
             )
             return
         blocked = [self._control_plane.why_blocked(each.host.name, API_SERVER) for each in servers if _works(each)]
         if blocked and all(blocked):
-            statement = localized("No API server can use etcd", "etcd를 사용할 수 있는 API 서버가 없습니다")
+            statement = localized("No API server can use etcd")
             yield _record("api", _NO_API, with_causes(statement, distinct(one for each in blocked for one in each)))
             return
         entry = self._config.load_balancer.name
@@ -166,30 +151,22 @@ class Outages:
         if closed:
             yield _record(
                 "entry",
-                localized(
-                    "kubectl and the kubelets cannot reach the API server, and no Pods are evicted.",
-                    "kubectl과 kubelet이 API 서버에 연결하지 못합니다. 그래도 Pod는 축출되지 않습니다.",
-                ),
+                localized("kubectl and the kubelets cannot reach the API server, and no Pods are evicted."),
                 localized(
                     "{cause} After {grace} s without heartbeats, all Nodes become NotReady at once. The node "
                     "lifecycle controller treats this as a network problem and evicts nothing (full disruption).",
-                    "{cause} 하트비트 없이 {grace}초가 지나면 모든 노드가 한꺼번에 NotReady가 됩니다. 이때 노드 수명 "
-                    "주기 컨트롤러는 네트워크 장애로 보고 축출을 멈춥니다(full disruption).",
                     cause=with_causes(_NO_ENTRY, distinct(closed)),
                     grace=self._config.node_monitor_grace_period_ns // SECOND,
                 ),
             )
         if (reason := self._no_leader("kube-scheduler")) is not None:
             yield _record(
-                "scheduler", localized("New Pods are not scheduled.", "새 Pod가 스케줄링되지 않습니다."), reason
+                "scheduler", localized("New Pods are not scheduled."), reason
             )
         if (reason := self._no_leader("kube-controller-manager")) is not None:
             yield _record(
                 "controllers",
-                localized(
-                    "Pods are not replaced, Nodes are not monitored, and nothing is evicted.",
-                    "Pod가 다시 만들어지지 않고, 노드 상태 확인과 축출도 멈췄습니다.",
-                ),
+                localized("Pods are not replaced, Nodes are not monitored, and nothing is evicted."),
                 reason,
             )
 
@@ -201,16 +178,12 @@ class Outages:
             return localized(
                 "etcd has no quorum: a majority of its members is {needed} out of {size}, but the largest working "
                 "group has {together}. Running Pods keep running.",
-                "etcd 쿼럼이 없습니다. 멤버 {size}개의 과반은 {needed}개인데 함께 동작하는 멤버는 최대 "
-                "{together}개입니다. 이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
                 needed=quorum.needed, together=quorum.together, size=len(quorum.voters),
             )
         if self._elections_fail(quorum):
             return localized(
                 "etcd has no leader: its members can reach one another, but every election fails. Either slow disks "
                 "or links are delaying the votes, or the election timeout is too short. Running Pods keep running.",
-                "etcd에 리더가 없습니다. 멤버끼리 연결되지만 선거가 계속 실패합니다. 느린 디스크나 링크 때문에 표가 "
-                "늦게 도착하거나 선거 타임아웃이 너무 짧은 경우입니다. 이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
             )
         return None
 
@@ -228,25 +201,19 @@ class Outages:
         processes = self._control_plane.processes(name)
         holder = next((each for each in processes if self._machines.leads.get(each.id)), None)
         if not any(map(_works, processes)):
-            return localized("No {name} is working.", "동작하는 {name}(이/가) 없습니다.", name=name)
+            return localized("No {name} is working.", name=name)
         if holder is None:
-            return localized(
-                "No {name} holds the leader lease.", "리더 Lease를 가진 {name}(이/가) 없습니다.", name=name,
-            )
+            return localized("No {name} holds the leader lease.", name=name)
         if not _works(holder):
             return localized(
                 "{name} on {host} holds the leader lease but is not working. Another instance will take over when the "
                 "lease expires.",
-                "리더 Lease를 가진 {host}의 {name}(이/가) 동작하지 않습니다. Lease가 만료되면 다른 인스턴스가 "
-                "넘겨받습니다.",
                 name=name, host=holder.host.name,
             )
         if self._control_plane.why_blocked(holder.host.name, name):
             return localized(
                 "{name} on {host} is the leader, but its API server is not responding. Another instance will take "
                 "over when the lease expires.",
-                "리더인 {host}의 {name}(이/가) 쓰는 API 서버가 응답하지 않습니다. Lease가 만료되면 다른 인스턴스가 "
-                "넘겨받습니다.",
                 name=name, host=holder.host.name,
             )
         return None

@@ -41,7 +41,7 @@ READY_WITHIN_NS = 30 * SECOND  # after that, a Pod is examined although it repor
 STARTS_WITHIN_NS = 120 * SECOND
 EXAMINED_FOR_NS = 15 * SECOND  # so long a diagnosis holds, unless its object changes
 _FAILURES = ("BackOff", "Err", "OOMKilled", "Invalid")  # in a Pod's status
-_NO_IMAGES = localized("The registry is not responding", "레지스트리가 응답하지 않습니다")
+_NO_IMAGES = localized("The registry is not responding")
 
 
 class _Examined(NamedTuple):
@@ -88,10 +88,7 @@ class StuckObjects:
         for fault in (each for node in self._cluster.pods.nodes.values() for each in node.machine.faults.present):
             pod = self._objects.get(PODS, *fault.container.pod.split("/"))
             if pod is not None and (why := why_not_restarted(fault, pod.document)):
-                title = localized(
-                    "{name} is hung, and nothing will restart it.",
-                    "{name}(이/가) 응답하지 않지만 다시 시작되지 않습니다.", name=display_name(pod.document),
-                )
+                title = localized("{name} is hung, and nothing will restart it.", name=display_name(pod.document))
                 yield ProblemRecord(
                     id=f"problem/fault/{fault.name}/{fault.container.place}", about="workload",
                     address=f"pod:{uid_of(pod.document)}", title=words(title), text=words(title, why),
@@ -104,12 +101,11 @@ class StuckObjects:
             return
         if condition_is_true(node.document, "Ready"):
             title: str = localized(
-                "The node {name} reports {conditions}.", "노드 {name}(이/가) {conditions} 상태입니다.",
-                name=node.name, conditions=listed(_pressures(node)),
+                "The node {name} reports {conditions}.", name=node.name, conditions=listed(_pressures(node)),
             )
             text = joined_words(words(title), in_sentences(chain_of(self._inquire(), node.document)))
         else:
-            state = localized("The node {name} is NotReady", "노드 {name}(이/가) NotReady입니다", name=node.name)
+            state = localized("The node {name} is NotReady", name=node.name)
             causes = distinct(self._control_plane.why_unwell(node.name))
             if any(each.kind == "zone-cut-off" and self._faults.isolates(each, node.name) for each in causes):
                 return
@@ -172,21 +168,14 @@ def _pressures(node: Stored) -> list[str]:
 def _title(state: str, name: str, count: int, status: str) -> str:
     """`name`: of the one Pod, or of the owner of several."""
     if state == "waits":
-        one = localized("{name} is waiting for a node.", "{name}(이/가) 노드 배정을 기다립니다.")
-        several = localized(
-            "{count} {name} Pods are waiting for a node.", "{name}의 Pod {count}개가 노드 배정을 기다립니다."
-        )
+        one = localized("{name} is waiting for a node.")
+        several = localized("{count} {name} Pods are waiting for a node.")
     elif state == "unready":
-        one = localized("{name} is running but not ready.", "{name}(이/가) 실행 중이지만 준비되지 않았습니다.")
-        several = localized(
-            "{count} {name} Pods are running but not ready.",
-            "{name}의 Pod {count}개가 실행 중이지만 준비되지 않았습니다.",
-        )
+        one = localized("{name} is running but not ready.")
+        several = localized("{count} {name} Pods are running but not ready.")
     else:
-        one = localized("{name} is not running: {status}.", "{name}(이/가) 실행되지 못합니다({status}).")
-        several = localized(
-            "{count} {name} Pods are not running: {status}.", "{name}의 Pod {count}개가 실행되지 못합니다({status})."
-        )
+        one = localized("{name} is not running: {status}.")
+        several = localized("{count} {name} Pods are not running: {status}.")
     return (one if count == 1 else several).filled({"name": name, "count": count, "status": status})
 
 

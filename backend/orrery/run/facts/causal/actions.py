@@ -10,41 +10,37 @@ from orrery.run.words.fault_texts import FAULT_TEXTS
 from orrery.run.words.names import DELETED, YOU, component_name, cut, object_name, pod_name
 
 _FAULTS = {
-    "crash-host": localized("turned off {subject}", "{subject}의 전원을 껐습니다", subject=""),
-    "shutdown-host": localized("shut down {subject}", "{subject}(을/를) 정상 종료했습니다", subject=""),
-    "crash-zone": localized("turned off the zone {subject}", "{subject} 존의 전원을 껐습니다", subject=""),
-    "isolate-zone": localized("isolated {subject}", "{subject} 존을 격리했습니다", subject=""),
-    "restart-host": localized("turned on {subject}", "{subject}의 전원을 켰습니다", subject=""),
-    "crash-process": localized("killed {subject}", "{subject}(을/를) 강제 종료했습니다", subject=""),
-    "hang-process": localized("froze {subject}", "{subject}(을/를) 멈췄습니다", subject=""),
-    "restart-process": localized("restarted {subject}", "{subject}(을/를) 다시 시작했습니다", subject=""),
-    "resume-process": localized("resumed {subject}", "{subject}(을/를) 다시 실행했습니다", subject=""),
-    "cut-link": localized("cut the link {subject}", "{subject} 링크를 끊었습니다", subject=""),
+    "crash-host": localized("turned off {subject}", subject=""),
+    "shutdown-host": localized("shut down {subject}", subject=""),
+    "crash-zone": localized("turned off the zone {subject}", subject=""),
+    "isolate-zone": localized("isolated {subject}", subject=""),
+    "restart-host": localized("turned on {subject}", subject=""),
+    "crash-process": localized("killed {subject}", subject=""),
+    "hang-process": localized("froze {subject}", subject=""),
+    "restart-process": localized("restarted {subject}", subject=""),
+    "resume-process": localized("resumed {subject}", subject=""),
+    "cut-link": localized("cut the link {subject}", subject=""),
 }
 _WHOLE = {
-    "partition": localized("split the network", "네트워크를 분할했습니다"),
-    "heal-all": localized("repaired all faults", "모든 장애를 복구했습니다"),
-    "chaos": localized("started random faults", "무작위 장애를 시작했습니다"),
-    "heal": localized("stopped the random faults", "무작위 장애를 멈췄습니다"),
+    "partition": localized("split the network"),
+    "heal-all": localized("repaired all faults"),
+    "chaos": localized("started random faults"),
+    "heal": localized("stopped the random faults"),
 }
 _REQUESTS = {
-    "apply": localized("applied {object}", "{object}(을/를) 적용했습니다", object=""),
-    "apply-more": localized(
-        "applied {object} and {more} more", "{object} 외 {more}개를 적용했습니다", object="", more=0
-    ),
-    "scale": localized(
-        "scaled {object} to {replicas}", "{object}의 레플리카를 {replicas}개로 바꿨습니다", object="", replicas=0
-    ),
+    "apply": localized("applied {object}", object=""),
+    "apply-more": localized("applied {object} and {more} more", object="", more=0),
+    "scale": localized("scaled {object} to {replicas}", object="", replicas=0),
     "delete": DELETED,
-    "create": localized("asked to create {object}", "{object} 생성을 요청했습니다", object=""),
-    "replace": localized("replaced {object}", "{object}(을/를) 교체했습니다", object=""),
-    "patch": localized("changed {object}", "{object}(을/를) 수정했습니다", object=""),
-    "get": localized("asked for {object}", "{object}(을/를) 조회했습니다", object=""),
+    "create": localized("asked to create {object}", object=""),
+    "replace": localized("replaced {object}", object=""),
+    "patch": localized("changed {object}", object=""),
+    "get": localized("asked for {object}", object=""),
 }
 
 
 def ran(command: str, most: int) -> LocalizedText:
-    return localized("ran {command}", "{command} 실행", command=cut(command, most))
+    return localized("ran {command}", command=cut(command, most))
 
 
 def action_fact(event: FlowStarted) -> CausalFact:
@@ -90,9 +86,9 @@ class ActionRules:
         else:
             title = FAULT_TEXTS[fault].title.filled({"subject": subject})
             text = (
-                localized("made a repair: {title}", "복구: {title}", title=title)
+                localized("made a repair: {title}", title=title)
                 if repairs
-                else localized("injected a fault: {title}", "장애 주입: {title}", title=title)
+                else localized("injected a fault: {title}", title=title)
             )
         fact = CausalFact(
             "repair" if repairs else "fault",

@@ -26,7 +26,7 @@ class ComponentRules:
             "stood",
             f"component:{event.source}",
             component_name(event.source),
-            localized("lost contact with the leader, started an election", "리더의 소식이 없어 출마했습니다"),
+            localized("lost contact with the leader, started an election"),
             "wait",
             f"election-timeout={timing.election_ns // MILLISECOND}ms",
         )
@@ -34,7 +34,7 @@ class ComponentRules:
 
     def raft_changed(self, event: RaftStateChanged) -> None:
         if event.role == "leader":
-            text = localized("won the election for term {term}", "임기 {term}의 리더로 뽑혔습니다", term=event.term)
+            text = localized("won the election for term {term}", term=event.term)
             fact = CausalFact("elected", f"component:{event.source}", component_name(event.source), text, "leader")
             self._log.add(fact, event, self._log.at(event.flow) or self._log.behind(event))
 
@@ -42,10 +42,10 @@ class ComponentRules:
         host, cause = event.source.partition("/")[0], self._log.behind(event)
         subject, actor = f"component:{event.source}", role_of(event.source)
         if not event.leads:
-            text = localized("lost the lease on {host}", "{host}에서 Lease를 잃었습니다", host=host)
+            text = localized("lost the lease on {host}", host=host)
             self._log.add(CausalFact("lost-lease", subject, actor, text, "bad"), event, cause)
             return
-        text = localized("took over on {host}", "{host}에서 리더를 이어받았습니다", host=host)
+        text = localized("took over on {host}", host=host)
         setting = f"leader-elect-lease-duration={LEASE_DURATION_NS // SECOND}s"
         fact = CausalFact("leads", subject, actor, text, "wait", setting if cause and cause.kind == "fault" else "")
         self._log.leaders[event.source] = self._log.add(fact, event, cause)
@@ -53,15 +53,12 @@ class ComponentRules:
     def backend_changed(self, event: BackendChanged) -> None:
         host = event.backend.partition("/")[0]
         text = (
-            localized("resumed using {host}", "{host}(을/를) 다시 사용합니다", host=host)
+            localized("resumed using {host}", host=host)
             if event.up
-            else localized("stopped sending requests to {host}", "{host}에 요청을 보내지 않습니다", host=host)
+            else localized("stopped sending requests to {host}", host=host)
         )
         setting = localized(
-            "{count} checks, every {seconds:g}s",
-            "{seconds:g}초 간격 검사 {count}회",
-            count=RISE if event.up else FALL,
-            seconds=CHECK_INTERVAL_NS / SECOND,
+            "{count} checks, every {seconds:g}s", count=RISE if event.up else FALL, seconds=CHECK_INTERVAL_NS / SECOND,
         )
         subject = f"component:{event.source}"
         fact = CausalFact(
@@ -78,17 +75,10 @@ class ComponentRules:
             return
         what = object_name(f"{event.resource}/{event.name}")
         text = (
-            localized(
-                "refused to evict {object}: {code} {reason}",
-                "{object} 축출을 거부했습니다: {code} {reason}",
-                object=what,
-                code=event.code,
-                reason=event.reason,
-            )
+            localized("refused to evict {object}: {code} {reason}", object=what, code=event.code, reason=event.reason)
             if event.subresource == "eviction"
             else localized(
                 "refused to {verb} {object}: {code} {reason}",
-                "{object} {verb} 요청을 거부했습니다: {code} {reason}",
                 verb=event.verb,
                 object=what,
                 code=event.code,

@@ -49,12 +49,7 @@ class ObjectRules:
         subject = f"object:object/{WARNED[about['kind']]}/{about.get('namespace')}/{about.get('name')}"
         message, last = str(report.get("message", ""))[:LONGEST_DETAIL], self._log.last(subject)
         if last is None or last.detail != message:
-            text = localized(
-                "warned about {name}: {reason}",
-                "{name}에 대해 경고했습니다: {reason}",
-                name=cut(str(about.get("name"))),
-                reason=cut(message, 60),
-            )
+            text = localized("warned about {name}: {reason}", name=cut(str(about.get("name"))), reason=cut(message, 60))
             actor = write_of(self._log, event).actor
             self._log.add(CausalFact("warned", subject, actor, text, "bad", detail=message), event, last)
 
@@ -74,7 +69,7 @@ class ObjectRules:
         if write.by_person:
             fact.minor = changed[0] in ("created", "deleted", "changed")
             if changed[0] == "created":
-                fact.text = localized("stored {object} in etcd", "{object}(을/를) etcd에 저장했습니다", object=name)
+                fact.text = localized("stored {object} in etcd", object=name)
             write.add(fact)
             return
         owner = owner_address(either)
@@ -85,10 +80,7 @@ class ObjectRules:
             write.cause = self._log.last(f"object:object/{plural}/{report.key}") or write.cause
         if isinstance(write.reason, ScaledFirst) and changed[0] in ("grown", "shrunk"):
             fact.kind = SCALED_FIRST
-            fact.text = localized(
-                "{text} before the rollout, because the replicas changed too",
-                "레플리카 수도 바뀌어서 롤아웃에 앞서 {text}", text=fact.text,
-            )
+            fact.text = localized("{text} before the rollout, because the replicas changed too", text=fact.text)
         if changed[0] == "finished":
             fact.actor = controller_name("job")
             fact.tone = "ok" if condition_is_true(either.document, "Complete") else "bad"
@@ -99,12 +91,7 @@ class ObjectRules:
         if was == now:
             return
         service = labels_of(after.document)["kubernetes.io/service-name"]
-        text = localized(
-            "updated Service {name}: {count} ready",
-            "Service {name} 갱신: 준비된 엔드포인트 {count}개",
-            name=cut(service),
-            count=len(now),
-        )
+        text = localized("updated Service {name}: {count} ready", name=cut(service), count=len(now))
         subject = f"object:object/services/{after.namespace}/{service}"
         write = write_of(self._log, event)
         fact = CausalFact(
@@ -139,38 +126,32 @@ class ObjectRules:
         ready = readiness(dict(new))
         if ready != readiness(dict(old)):
             if ready == "True":
-                text = localized("reported {node} Ready", "{node}(이/가) Ready라고 보고했습니다", node=name)
+                text = localized("reported {node} Ready", node=name)
                 yield fact("node-ready", text, tone="ok")
             elif ready == "False":
-                text = localized("reported {node} NotReady", "{node}(이/가) NotReady라고 보고했습니다", node=name)
+                text = localized("reported {node} NotReady", node=name)
                 yield fact(
                     "not-ready", text, tone="bad", detail=(find_condition(new, "Ready") or {}).get("message", "")
                 )
             else:
-                text = localized(
-                    "saw no heartbeat, marked {node} NotReady",
-                    "하트비트가 없어 {node}(을/를) NotReady로 표시했습니다",
-                    node=name,
-                )
+                text = localized("saw no heartbeat, marked {node} NotReady", node=name)
                 grace = settings.node_grace(self._cluster.config.node_monitor_grace_period_ns)
                 yield fact("not-ready", text, NODE_CONTROLLER, tone="wait", setting=grace)
         for pressure in PRESSURES:
             if condition_is_true(new, pressure) and not condition_is_true(old, pressure):
-                text = localized(
-                    "reported {condition} on {node}", "{node}의 {condition} 보고", condition=pressure, node=name
-                )
+                text = localized("reported {condition} on {node}", condition=pressure, node=name)
                 yield fact("pressure", text, tone="bad", part=pressure, sudden=True)
         if (closed := bool(dig(new, "spec", "unschedulable"))) != bool(dig(old, "spec", "unschedulable")):
             yield (
                 fact(
                     "cordoned",
-                    localized("marked {node} unschedulable", "{node}(을/를) 스케줄 불가로 표시했습니다", node=name),
+                    localized("marked {node} unschedulable", node=name),
                     tone="wait",
                 )
                 if closed
                 else fact(
                     "uncordoned",
-                    localized("marked {node} schedulable", "{node}(을/를) 스케줄 가능으로 표시했습니다", node=name),
+                    localized("marked {node} schedulable", node=name),
                     tone="ok",
                 )
             )
@@ -187,22 +168,20 @@ class ObjectRules:
             yield (
                 fact(
                     "tainted",
-                    localized("tainted {node} with {taint}", "{node}에 {taint} 테인트를 추가했습니다", **parts),
+                    localized("tainted {node} with {taint}", **parts),
                     part=taint,
                     minor=is_automatic,
                 )
                 if taint in has
                 else fact(
                     "untainted",
-                    localized(
-                        "removed the taint {taint} from {node}", "{node}에서 {taint} 테인트를 제거했습니다", **parts
-                    ),
+                    localized("removed the taint {taint} from {node}", **parts),
                     part=taint,
                     minor=is_automatic,
                 )
             )
         if labels_of(old) != labels_of(new):
-            yield fact("labelled", localized("changed the labels of {node}", "{node}의 레이블을 바꿨습니다", node=name))
+            yield fact("labelled", localized("changed the labels of {node}", node=name))
 
 
 def _ready_endpoints(endpoint_slice: Object) -> list[str]:
@@ -217,14 +196,9 @@ def _images(document: Object) -> list[str]:
 def _template_change(name: str, old: Object, new: Object) -> str:
     """What a write did to an object's Pod template; "" if nothing."""
     if (images := _images(new)) != _images(old):
-        return localized(
-            "set the image of {object} to {images}",
-            "{object}의 이미지를 {images}(으로/로) 바꿨습니다",
-            object=name,
-            images=cut(", ".join(images)),
-        )
+        return localized("set the image of {object} to {images}", object=name, images=cut(", ".join(images)))
     if dig(old, "spec", "template") != dig(new, "spec", "template"):
-        return localized("changed the Pod template of {object}", "{object}의 Pod 템플릿을 바꿨습니다", object=name)
+        return localized("changed the Pod template of {object}", object=name)
     return ""
 
 
@@ -235,38 +209,26 @@ def _change(name: str, old: Object | None, new: Object | None) -> tuple[str, str
             return None
         return "deleted", DELETED.filled({"what": name})
     if old is None:
-        return "created", localized("created {object}", "{object}(을/를) 만들었습니다", object=name)
+        return "created", localized("created {object}", object=name)
     was, now = dig(old, "spec", "replicas"), dig(new, "spec", "replicas")
     is_scaled = isinstance(was, int) and isinstance(now, int) and was != now
     if updated := _template_change(name, old, new):
-        both = localized(
-            "{updated}, and its replicas from {was} to {now}", "{updated}(레플리카도 {was}개에서 {now}개로)",
-            updated=updated, was=was or 0, now=now or 0,
-        )
+        both = localized("{updated}, and its replicas from {was} to {now}", updated=updated, was=was or 0, now=now or 0)
         return "updated", both if is_scaled else updated
     if is_scaled:
         return "grown" if now > was else "shrunk", localized(
-            "scaled {object} from {was} to {now}",
-            "{object}(을/를) {was}개에서 {now}개로 조정했습니다",
-            object=name,
-            was=was,
-            now=now,
+            "scaled {object} from {was} to {now}", object=name, was=was, now=now,
         )
     if new.get("kind") == "Job":
         for outcome in ("Complete", "Failed"):
             if condition_is_true(new, outcome) and not condition_is_true(old, outcome):
-                return "finished", localized(
-                    "marked {object} {outcome}",
-                    "{object}(을/를) {outcome} 상태로 표시했습니다",
-                    object=name,
-                    outcome=outcome,
-                )
+                return "finished", localized("marked {object} {outcome}", object=name, outcome=outcome)
     if new.get("kind") == "PersistentVolumeClaim" and dig(new, "status", "phase") == "Bound" != dig(
         old, "status", "phase"
     ):
-        return "bound", localized("bound {object} to a volume", "{object}(을/를) 볼륨에 바인딩했습니다", object=name)
+        return "bound", localized("bound {object} to a volume", object=name)
     if labels_of(old) != labels_of(new) or any(
         old.get(key) != new[key] for key in new if key not in ("metadata", "status")
     ):
-        return "changed", localized("stored the change to {object}", "{object}의 변경을 저장했습니다", object=name)
+        return "changed", localized("stored the change to {object}", object=name)
     return None

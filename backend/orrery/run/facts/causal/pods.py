@@ -87,7 +87,7 @@ class PodRules:
         """What a command changes in a container is not traced, so it is told before a failure that follows soon."""
         action = self._log.at(event.flow) if event.subresource == "exec" and event.code < 400 else None
         if action is not None:
-            text = localized("ran the command in {pod}", "{pod}에서 명령을 실행했습니다", pod=pod_name(event.name))
+            text = localized("ran the command in {pod}", pod=pod_name(event.name))
             fact = CausalFact("exec", f"exec:{event.namespace}/{event.name}", KUBELET, text, minor=True)
             self._log.add(fact, event, action)
 
@@ -106,33 +106,19 @@ class PodRules:
         if event.selected is not None:
             parts: dict[str, Any] = {"node": event.selected, "pod": name, "count": event.feasible}
             if event.is_restored:
-                text = localized(
-                    "placed {pod} on {node}, restored from the stored run",
-                    "저장된 실행에서 복원해 {node}에 {pod}(을/를) 배정했습니다", **parts,
-                )
+                text = localized("placed {pod} on {node}, restored from the stored run", **parts)
             elif event.ties > 1:
                 text = localized(
-                    "chose {node} for {pod} at random in a {count}-way tie",
-                    "동점인 노드 {count}개 중 무작위로 {node}에 {pod}(을/를) 배정했습니다",
-                    **parts | {"count": event.ties},
+                    "chose {node} for {pod} at random in a {count}-way tie", **parts | {"count": event.ties},
                 )
             elif event.feasible > 1:
-                text = localized(
-                    "chose {node} for {pod}, the best of {count}",
-                    "{count}개 노드 중 {node}에 {pod}(을/를) 배정했습니다", **parts,
-                )
+                text = localized("chose {node} for {pod}, the best of {count}", **parts)
             else:
-                text = localized(
-                    "chose {node} for {pod}, the only node that fits",
-                    "유일하게 맞는 {node}에 {pod}(을/를) 배정했습니다", **parts,
-                )
+                text = localized("chose {node} for {pod}, the only node that fits", **parts)
             self._follow(_fact("scheduled", pod, SCHEDULER, text, part=event.selected), event)
         elif event.preemption is not None and event.preemption.victims:
             text = localized(
-                "found no room for {pod}, chose Pods to evict from {node}",
-                "{pod}의 자리가 없어 {node}에서 선점 대상을 골랐습니다",
-                pod=name,
-                node=event.preemption.node,
+                "found no room for {pod}, chose Pods to evict from {node}", pod=name, node=event.preemption.node,
             )
             self._follow(_fact("nominated", pod, SCHEDULER, text, "wait", detail=event.message), event)
         else:
@@ -141,7 +127,6 @@ class PodRules:
             if last is None or (last.detail != detail and last.kind != "nominated"):
                 text = localized(
                     "found no node for {pod}: {reason}",
-                    "{pod}에 맞는 노드가 없습니다: {reason}",
                     pod=name,
                     reason=self._reason_of_wanted_nodes(pod, event) or _main_reason(detail),
                 )
@@ -154,7 +139,7 @@ class PodRules:
         if len(wanted) in (0, len(nodes)):
             return ""
         if not any(condition_is_true(nodes[name], "Ready") for name in wanted):
-            return localized("none of the nodes that it may use is ready", "사용할 수 있는 노드가 모두 NotReady입니다")
+            return localized("none of the nodes that it may use is ready")
         refusals = [each.filters[-1] for each in event.nodes if each.node in wanted and each.filters]
         reasons = [reason for refusal in refusals for reason in refusal.reasons]
         return cut(max(reasons, key=lambda reason: ("taint" not in reason, reasons.count(reason)), default=""), 60)
@@ -173,7 +158,7 @@ class PodRules:
         name = (
             pod_name(pod.name)
             if is_only
-            else localized("container {name}", "컨테이너 {name}", name=cut(event.container))
+            else localized("container {name}", name=cut(event.container))
         )
         fact = self._started(event, pod, name) if event.state == "running" else self._exited(event, pod, name)
         fact.part = event.container
@@ -182,52 +167,35 @@ class PodRules:
     def _started(self, event: ContainerChanged, pod: Stored, name: str) -> CausalFact:
         if event.attempt:
             span_ns = back_offs(pod.document).get(event.container)
-            text = localized(
-                "restarted {name} (#{count})",
-                "{name}(을/를) 다시 시작했습니다({count}번째)",
-                name=name,
-                count=event.attempt,
-            )
+            text = localized("restarted {name} (#{count})", name=name, count=event.attempt)
             return _fact("restarted", pod, KUBELET, text, "wait", setting=settings.back_off(span_ns) if span_ns else "")
         previous = self._log.last(f"pod:{event.uid}")
         pulled_ns = self._pulls.get(node_name_of(pod.document), {}).get(event.image, -1)
         if previous is None or pulled_ns < previous.time_ns:
             return _fact(
-                "started", pod, KUBELET, localized("started {name}", "{name}(을/를) 시작했습니다", name=name), "ok"
+                "started", pod, KUBELET, localized("started {name}", name=name), "ok"
             )
         image = cut(str(container_of(pod.document, event.container).get("image", event.image)))
         return _fact(
             "started",
             pod,
             KUBELET,
-            localized(
-                "pulled {image}, started {name}",
-                "{image} 이미지를 받아 {name}(을/를) 시작했습니다",
-                image=image,
-                name=name,
-            ),
+            localized("pulled {image}, started {name}", image=image, name=name),
             "ok",
         )
 
     def _exited(self, event: ContainerChanged, pod: Stored, name: str) -> CausalFact:
-        actor, previous = localized("The container", "컨테이너"), self._log.last(f"pod:{event.uid}")
+        actor, previous = localized("The container"), self._log.last(f"pod:{event.uid}")
         if event.reason == "OOMKilled":
             limit = dig(container_of(pod.document, event.container), "resources", "limits", "memory")
-            text = localized("killed {name}: out of memory", "메모리가 부족해 {name}(을/를) 종료했습니다", name=name)
-            kernel = localized("Linux kernel", "리눅스 커널")
+            text = localized("killed {name}: out of memory", name=name)
+            kernel = localized("Linux kernel")
             return _fact("exited", pod, kernel, text, "bad", setting=f"limits.memory={limit}" if limit else "")
         if previous is not None and previous.kind in ("liveness", "startup") and previous.part == event.container:
-            text = localized(
-                "killed {name} after a failed probe", "프로브가 실패해 {name}(을/를) 종료했습니다", name=name
-            )
+            text = localized("killed {name} after a failed probe", name=name)
             grace_s = dig(pod.document, "spec", "terminationGracePeriodSeconds", default=30)
             return _fact("exited", pod, KUBELET, text, "bad", setting=_grace(grace_s, event.time_ns - previous.time_ns))
-        text = localized(
-            "{name} exited with code {code}",
-            "{name}(이/가) 종료 코드 {code}(으로/로) 끝났습니다",
-            name=name,
-            code=event.exit_code,
-        )
+        text = localized("{name} exited with code {code}", name=name, code=event.exit_code)
         tone: Tone = "bad" if event.exit_code else "plain"
         return _fact("exited", pod, actor, text, tone, detail=cut(event.error_line, LONGEST_DETAIL))
 
@@ -241,10 +209,7 @@ class PodRules:
     def _probe_failed(
         self, event: TraceEvent, pod: Stored, probe: str, container: str, output: str, setting: str = ""
     ) -> None:
-        text = localized(
-            "saw {pod} fail its {probe} probe", "{pod}의 {probe} 프로브가 실패했습니다",
-            probe=probe, pod=pod_name(pod.name),
-        )
+        text = localized("saw {pod} fail its {probe} probe", probe=probe, pod=pod_name(pod.name))
         is_expected = probe == "readiness" and (is_deleting(pod.document) or not pod_is_ready(pod.document))
         tone: Tone = "wait" if is_expected else "bad"  # a Pod that starts or stops fails this probe
         fact = _fact(probe, pod, KUBELET, text, tone, setting=setting, detail=output[:LONGEST_DETAIL], part=container)
@@ -264,10 +229,7 @@ class PodRules:
 
     def _blocked(self, event: EtcdApplied, pod: Stored, message: str, text: str = "") -> None:
         text = text or localized(
-            "cannot start {pod}: {reason}",
-            "{pod}(을/를) 시작할 수 없습니다: {reason}",
-            pod=pod_name(pod.name),
-            reason=cut(message.rpartition(" : ")[2], 60),
+            "cannot start {pod}: {reason}", pod=pod_name(pod.name), reason=cut(message.rpartition(" : ")[2], 60),
         )
         last = self._log.last(f"pod:{uid_of(pod.document)}")
         if last is None or last.text != text:
@@ -288,16 +250,12 @@ class PodRules:
 
     def _created(self, write: ObjectWrite, pod: Stored) -> None:
         name, owner = pod_name(pod.name), owner_address(pod)
-        text = localized("created {pod}", "{pod}(을/를) 만들었습니다", pod=name)
+        text = localized("created {pod}", pod=name)
         if write.by_person:
-            text = localized("stored Pod {pod} in etcd", "Pod {pod}(을/를) etcd에 저장했습니다", pod=name)
+            text = localized("stored Pod {pod} in etcd", pod=name)
         elif isinstance(lacking := write.reason, TooFewPods) and write.controller == "replicaset":
             text = localized(
-                "had {had} of {wanted} Pods, created {pod}",
-                "Pod가 {wanted}개 중 {had}개여서 {pod}(을/를) 만들었습니다",
-                had=lacking.found,
-                wanted=lacking.wanted,
-                pod=name,
+                "had {had} of {wanted} Pods, created {pod}", had=lacking.found, wanted=lacking.wanted, pod=name,
             )
         fact = _fact("created", pod, write.actor, text, minor=write.by_person)
         cause = write.cause or self._log.last(owner)
@@ -308,16 +266,16 @@ class PodRules:
     def _deleted(self, write: ObjectWrite, pod: Stored) -> None:
         name, node = pod_name(pod.name), node_name_of(pod.document)
         reason = (find_condition(pod.document, "DisruptionTarget") or {}).get("reason", "")
-        fact = _fact("deleted", pod, write.actor, localized("deleted {pod}", "{pod}(을/를) 삭제했습니다", pod=name))
+        fact = _fact("deleted", pod, write.actor, localized("deleted {pod}", pod=name))
         cause = write.cause or self._log.last(owner_address(pod))
         if isinstance(write.reason, TolerationOver):
             seconds = write.reason.toleration_s
             fact.kind, fact.tone, fact.setting = "evicted", "wait", settings.toleration(seconds) if seconds else ""
             fact.text = (
-                localized("waited, then evicted {pod}", "기다린 뒤 {pod}(을/를) 축출했습니다", pod=name)
+                localized("waited, then evicted {pod}", pod=name)
                 if seconds
                 else (
-                    localized("evicted {pod}: no toleration", "톨러레이션이 없는 {pod}(을/를) 축출했습니다", pod=name)
+                    localized("evicted {pod}: no toleration", pod=name)
                 )
             )
             taints = [
@@ -325,28 +283,26 @@ class PodRules:
             ]
             cause = taints[-1] if taints else cause
         elif reason == "PreemptionByScheduler":
-            fact.kind, fact.text = "evicted", localized("preempted {pod}", "{pod}(을/를) 선점해 축출했습니다", pod=name)
+            fact.kind, fact.text = "evicted", localized("preempted {pod}", pod=name)
         elif reason == "EvictionByEvictionAPI":
             fact.kind = "evicted"
-            fact.text = localized(
-                "evicted {pod} from {node}", "{node}에서 {pod}(을/를) 축출했습니다", pod=name, node=node
-            )
+            fact.text = localized("evicted {pod} from {node}", pod=name, node=node)
         elif write.by_person:
             fact.minor = True
             if is_deleting(pod.document):
-                fact.text = localized("marked {pod} Terminating", "{pod}(을/를) Terminating으로 표시했습니다", pod=name)
+                fact.text = localized("marked {pod} Terminating", pod=name)
         write.add(fact, cause, also=owner_address(pod))
 
     def _gone(self, write: ObjectWrite, pod: Stored) -> None:
         name = pod_name(pod.name)
         fact = _fact(
-            "gone", pod, write.actor, localized("removed {pod}", "{pod}(을/를) 제거했습니다", pod=name), "plain"
+            "gone", pod, write.actor, localized("removed {pod}", pod=name), "plain"
         )
         deleted = self._log.last(fact.subject, "deleted", "evicted")
         if not write.component.endswith("/kubelet") or deleted is None:
             write.add(fact, write.cause or deleted, also=owner_address(pod))
             return
-        fact.text = localized("stopped and removed {pod}", "{pod}(을/를) 종료하고 제거했습니다", pod=name)
+        fact.text = localized("stopped and removed {pod}", pod=name)
         grace_s = dig(pod.document, "spec", "terminationGracePeriodSeconds", default=30)
         fact.setting = _grace(grace_s, write.event.time_ns - deleted.time_ns)
         back = self._log.last(f"host:{node_name_of(pod.document)}", "node-ready")
@@ -356,10 +312,7 @@ class PodRules:
     def _status_changed(self, event: EtcdApplied, old: Object, pod: Stored) -> None:
         new, name = pod.document, pod_name(pod.name)
         if dig(new, "status", "phase") == "Failed" != dig(old, "status", "phase") and dig(new, "status", "reason"):
-            text = localized(
-                "terminated {pod}: {reason}", "{pod}(을/를) 중단했습니다: {reason}", pod=name,
-                reason=new["status"]["reason"],
-            )
+            text = localized("terminated {pod}: {reason}", pod=name, reason=new["status"]["reason"])
             fact = _fact(
                 "ended", pod, KUBELET, text, "bad", detail=dig(new, "status", "message", default=""), sudden=True
             )
@@ -370,9 +323,7 @@ class PodRules:
         for status in statuses(new):
             waiting = dig(status, "state", "waiting", default={})
             if waiting.get("reason", "") in PULL_FAILURES:
-                text = localized(
-                    "cannot pull {image}", "{image} 이미지를 받을 수 없습니다", image=cut(status.get("image", ""))
-                )
+                text = localized("cannot pull {image}", image=cut(status.get("image", "")))
                 self._blocked(event, pod, waiting.get("message", ""), text)
                 return
             if waiting.get("reason", "") not in ON_ITS_WAY:
@@ -383,7 +334,7 @@ class PodRules:
         name, request = pod_name(pod.name), write.request.id if write.request is not None else 0
         if pod_is_ready(pod.document):
             probed = next((each for each in pod.document["spec"]["containers"] if "readinessProbe" in each), None)
-            text = localized("reported {pod} Ready", "{pod}(이/가) Ready라고 보고했습니다", pod=name)
+            text = localized("reported {pod} Ready", pod=name)
             setting = settings.probe(probed, "readiness", passes=True) if probed is not None else ""
             fact = _fact("ready", pod, KUBELET, text, "ok", setting=setting, minor=probed is None)
             previous = self._log.last(fact.subject)
@@ -394,11 +345,11 @@ class PodRules:
             else:
                 self._follow(fact, write.event, request=request)
         elif not write.component.endswith("/kubelet"):
-            text = localized("marked {pod} as not ready", "{pod}(을/를) 준비 안 됨으로 표시했습니다", pod=name)
+            text = localized("marked {pod} as not ready", pod=name)
             lost = self._log.last(f"host:{node_name_of(pod.document)}", "not-ready")
             write.add(_fact("lost", pod, NODE_CONTROLLER, text, "wait"), lost)
         elif is_mirror(pod.document):
-            text = localized("reported {pod} not ready", "{pod}(이/가) 준비되지 않았다고 보고했습니다", pod=name)
+            text = localized("reported {pod} not ready", pod=name)
             self._follow(_fact("down", pod, KUBELET, text, "bad", sudden=True), write.event, request=request)
         elif (previous := self._log.last(f"pod:{uid_of(pod.document)}")) is not None:
             self._log.alias(previous, request)

@@ -1,17 +1,18 @@
-"""Raft's safety properties, checked on the trace since the boot (`orrery.raft.checkers`).
+"""Raft's safety properties, checked on the trace since the boot (`orrery.etcd.raft_checkers`).
 
 A violation stays in the record, with a counter-example. The number of checks is updated only now and then.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from orrery.etcd.events import EtcdRestored, RaftLogChanged, RaftSnapshotInstalled, RaftStateChanged
 from orrery.etcd.invariants import RaftInvariants
+from orrery.etcd.raft_checkers import Violation
 from orrery.kernel import SECOND, Kernel, ProcessStarted, TraceEvent
-from orrery.raft.checkers import SENTENCES, Violation
 from orrery.records.base import Words
 from orrery.records.consensus import SafetyProperty, SafetyRecord
+from orrery.records.texts import words
 from orrery.run.events.labels import host_of
 from orrery.run.facts.handlers import Handlers
 from orrery.run.record_store import RecordStore
@@ -80,5 +81,4 @@ def example(violation: Violation) -> Words:
         key: host_of(value) if isinstance(value, str) and key in ("member", "other") else value
         for key, value in violation.facts.items()
     }
-    english, korean = SENTENCES[violation.kind]
-    return Words(en=english.format_map(facts), ko=korean.format_map(facts))
+    return words(replace(violation, facts=facts).text)

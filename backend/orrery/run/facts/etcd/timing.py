@@ -13,54 +13,41 @@ from orrery.run.record_store import RecordStore
 
 WARNINGS: Mapping[str, Callable[[dict[str, str]], str]] = {
     "not-positive": lambda facts: localized(
-        "Heartbeat interval ({heartbeat}) and election timeout ({election}) must be greater than zero.",
-        "하트비트 간격({heartbeat})과 선거 타임아웃({election})은 0보다 커야 합니다.",
-        **facts,
+        "Heartbeat interval ({heartbeat}) and election timeout ({election}) must be greater than zero.", **facts,
     ),
     "election-below-5-heartbeats": lambda facts: localized(
         "The election timeout ({election}) is less than five times the heartbeat interval ({heartbeat}), so a few "
         "lost messages cause an election. Real etcd refuses to start with these settings.",
-        "선거 타임아웃({election})이 하트비트 간격({heartbeat})의 5배보다 짧습니다. 메시지가 몇 개만 유실되어도 선거가 "
-        "시작됩니다. 실제 etcd는 이 설정으로 시작되지 않습니다.",
         **facts,
     ),
     "election-above-50s": lambda facts: localized(
         "With an election timeout of {election}, it takes a very long time to replace a dead leader. Real etcd "
         "accepts at most {longest}.",
-        "선거 타임아웃이 {election}이면 리더가 죽어도 한참 뒤에야 교체됩니다. 실제 etcd의 상한은 {longest}입니다.",
         **facts,
     ),
     "election-below-10-round-trips": lambda facts: localized(
         "The election timeout ({election}) is less than ten times the round-trip time ({round_trip}). Followers may "
         "replace a healthy leader before its next heartbeat arrives.",
-        "선거 타임아웃({election})이 왕복 시간({round_trip})의 10배보다 짧습니다. 정상인 리더도 다음 하트비트가 "
-        "도착하기 전에 교체될 수 있습니다.",
         **facts,
     ),
     "heartbeat-below-round-trip": lambda facts: localized(
         "The heartbeat interval ({heartbeat}) is shorter than a round trip ({round_trip}). This adds traffic without "
         "detecting failures any sooner.",
-        "하트비트 간격({heartbeat})이 왕복 시간({round_trip})보다 짧습니다. 트래픽만 늘고 장애를 더 빨리 알아채지는 "
-        "못합니다.",
         **facts,
     ),
     "heartbeat-above-round-trips": lambda facts: localized(
         "The heartbeat interval ({heartbeat}) is long compared with a round trip ({round_trip}), so lost messages "
         "take longer to detect.",
-        "왕복 시간이 {round_trip}인 네트워크에서 하트비트 간격({heartbeat})이 깁니다. 유실을 늦게 알아챕니다.",
         **facts,
     ),
     "sync-above-heartbeat": lambda facts: localized(
         "A disk sync takes {sync}, which is longer than the heartbeat interval ({heartbeat}). The member with that "
         "disk is slow to respond.",
-        "디스크 동기화가 {sync} 걸려 하트비트 간격({heartbeat})보다 깁니다. 이 멤버는 응답이 늦습니다.",
         **facts,
     ),
     "members-differ": lambda facts: localized(
         "The members have different settings: heartbeat intervals from {shortest_heartbeat} to {longest_heartbeat}, "
         "election timeouts from {shortest_election} to {longest_election}. All members should use the same settings.",
-        "멤버마다 설정이 다릅니다. 하트비트 간격 {shortest_heartbeat}~{longest_heartbeat}, 선거 타임아웃 "
-        "{shortest_election}~{longest_election}. 모두 같아야 합니다.",
         **facts,
     ),
 }

@@ -89,9 +89,7 @@ class Deliveries:
         for followed in self._flows.get(event.flow, {}).values():
             name = event.controller.removesuffix("-controller").replace("-", "")
             if followed.request.resource.startswith(name):
-                text = localized(
-                    "{name} controller: {actions}", "{name} 컨트롤러: {actions}", name=name, actions=event.actions
-                )
+                text = localized("{name} controller: {actions}", name=name, actions=event.actions)
                 self._react(event.time_ns, followed, event.key, event.controller, text)
 
     def received(self, event: RequestReceived) -> None:
@@ -123,7 +121,7 @@ class Deliveries:
         if watchers := followed.watchers.get(followed.version):
             names = Counter(map(_short, watchers.elements()))
             listed = [name if count == 1 else f"{name} ×{count}" for name, count in sorted(names.items())]
-            yield Verdict("watch", "pass", localized("sent to {names}", "{names}에 전달", names=listed))
+            yield Verdict("watch", "pass", localized("sent to {names}", names=listed))
         if reactions := [text for (key, _), text in followed.reactions.items() if key == followed.key]:
             yield Verdict("reaction", "pass", localized("{all}", all=reactions))
 
@@ -160,16 +158,14 @@ def _connected(followed: _Followed, message: MessageSent) -> bool:
 def _route(kubelet: MessageSent, runtime: MessageSent | None = None) -> str:
     if kubelet.part == "stream":
         text = localized(
-            "the connection becomes a stream to {kubelet} ({call})", "연결을 스트림으로 바꿔 {kubelet}에 이음({call})",
-            kubelet=kubelet.target, call=kubelet.kind,
+            "the connection becomes a stream to {kubelet} ({call})", kubelet=kubelet.target, call=kubelet.kind,
         )
     else:
-        text = localized("asks {name} ({call})", "{name}에 요청({call})", name=kubelet.target, call=kubelet.kind)
+        text = localized("asks {name} ({call})", name=kubelet.target, call=kubelet.kind)
     if runtime is None:
         return text
     return localized(
-        "{text}, which passes it on to {runtime} (CRI {call})", "{text}. 이어서 {runtime}에 전달(CRI {call})",
-        text=text, runtime=runtime.target, call=runtime.kind,
+        "{text}, which passes it on to {runtime} (CRI {call})", text=text, runtime=runtime.target, call=runtime.kind,
     )
 
 

@@ -89,7 +89,7 @@ class Hops:
         elif event.protocol == "watch" and isinstance(event.body, Mapping):
             self._notified(event, event.body)
         elif event.protocol == "etcd" and _stores_object(event):
-            self._await(event, self._add(_hop(event, API, ETCD, localized("store", "저장"))))
+            self._await(event, self._add(_hop(event, API, ETCD, localized("store"))))
         elif event.protocol == "cri" and event.part == "request" and event.kind in RUNTIME_CALLS:
             self._add(_hop(event, event.source, event.target, ""))
 
@@ -156,7 +156,7 @@ class Hops:
             return
         failed = event.part == "error" or getattr(event.body, "code", 200) >= 400
         label = (
-            localized("error", "오류") if event.part == "error" else event.kind if event.protocol == "api" else STORED
+            localized("error") if event.part == "error" else event.kind if event.protocol == "api" else STORED
         )
         if asked.key.source == CLIENT or asked.key.target == ETCD:
             answer = _hop(event, asked.key.target, asked.key.source, label)
@@ -234,22 +234,22 @@ def _request_label(method: str, plural: str, subresource: str) -> str:
     resource = by_name(plural)
     kind = resource.kind if resource is not None else plural[:40] or "API"
     if subresource == "binding":
-        return localized("bind {kind}", "{kind} 바인딩", kind=kind)
+        return localized("bind {kind}", kind=kind)
     if subresource == "eviction":
-        return localized("evict {kind}", "{kind} 축출", kind=kind)
+        return localized("evict {kind}", kind=kind)
     if subresource == "status":
-        return localized("{kind} status", "{kind} 상태", kind=kind)
+        return localized("{kind} status", kind=kind)
     if subresource not in ("", "scale"):
         return f"{kind} {subresource[:40]}"
     if method == "POST" and plural == "nodes":
-        return localized("register Node", "노드 등록")
+        return localized("register Node")
     if method == "POST":
-        return localized("create {kind}", "{kind} 생성", kind=kind)
+        return localized("create {kind}", kind=kind)
     if method == "DELETE":
-        return localized("delete {kind}", "{kind} 삭제", kind=kind)
+        return localized("delete {kind}", kind=kind)
     if method in ("GET", "WATCH"):
-        return localized("read {kind}", "{kind} 조회", kind=kind)
-    return localized("change {kind}", "{kind} 수정", kind=kind)
+        return localized("read {kind}", kind=kind)
+    return localized("change {kind}", kind=kind)
 
 
 def _stores_object(event: MessageSent) -> bool:

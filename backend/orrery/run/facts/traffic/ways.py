@@ -28,7 +28,7 @@ WAYS_KEPT = 160
 OPEN_KEPT = 1_000
 FORMER_PODS_KEPT = 200
 SHOWN_AT_ONCE = 30  # above this count, a record is renewed once a virtual second
-REFUSED = localized("connection refused", "연결 거부")
+REFUSED = localized("connection refused")
 
 Ended = Literal["ok", "error", "service", "ingress", "egress", "server"]
 
@@ -148,8 +148,8 @@ class Traffic:
             if before is not None and before.source == event.source:  # the Pod's own node only passes it on
                 del self._routes[event.client, event.destination]
         elif event.service:
-            no_endpoint = localized("refused: no ready Pod", "거부: 준비된 Pod 없음")
-            reason = no_endpoint if event.verdict == "REJECT" else localized("dropped by the node", "노드가 폐기")
+            no_endpoint = localized("refused: no ready Pod")
+            reason = no_endpoint if event.verdict == "REJECT" else localized("dropped by the node")
             self._count(event, event.client, "", event, reason, "service")
 
     def _request_ended(self, event: RequestEnded) -> None:
@@ -166,12 +166,12 @@ class Traffic:
         misses = [miss for each in event.missed.values() for miss in each]
         other = event.other.rpartition("/")[2]
         if not misses:
-            reason = localized("dropped: no rules", "폐기: 허용 규칙 없음")
+            reason = localized("dropped: no rules")
         elif all(miss == PORT for miss in misses):
             port = event.destination.rpartition(":")[2]
-            reason = localized("dropped: no rule for port {port}", "폐기: {port} 포트 규칙 없음", port=port)
+            reason = localized("dropped: no rule for port {port}", port=port)
         else:
-            reason = localized("dropped: no rule for {other}", "폐기: {other} 규칙 없음", other=other)
+            reason = localized("dropped: no rule for {other}", other=other)
         route = self._routes.get((event.client, event.destination))
         ended: Ended = "ingress" if event.direction == "Ingress" else "egress"
         self._count(event, event.client, event.destination, route, reason, ended)
@@ -210,7 +210,7 @@ class Traffic:
                 return
             was_counted, connection.settled = connection.settled, True
             if event.part == "reset":
-                no_host = localized("no route to host", "호스트에 닿지 않음")
+                no_host = localized("no route to host")
                 result = no_host if event.kind == NO_HOST.kind else REFUSED
                 self._end(event, connection, result, "server", was_counted=was_counted)
 
@@ -231,7 +231,7 @@ class Traffic:
             self._follow(self._opening, port, event, body)
         elif not before.settled:  # the client sends it again
             before.settled = True
-            self._end(event, before, localized("no response", "응답 없음"), "server")
+            self._end(event, before, localized("no response"), "server")
 
     def _answered(self, event: MessageSent, body: Segment) -> None:
         connection = self._calls.get(event.call)

@@ -98,11 +98,11 @@ def _peer(peer: Object) -> str:
         return str(peer["ipBlock"].get("cidr", ""))
     pods = str(from_object(peer.get("podSelector") or {}))
     if peer.get("namespaceSelector") is None:
-        return pods or localized("this namespace", "같은 네임스페이스")
+        return pods or localized("this namespace")
     spaces = str(from_object(peer["namespaceSelector"])).removeprefix("kubernetes.io/metadata.name=") or "*"
     if not pods:
-        return localized("namespace {spaces}", "{spaces} 네임스페이스", spaces=spaces)
-    return localized("{pods} in {spaces}", "{spaces}의 {pods}", pods=pods, spaces=spaces)
+        return localized("namespace {spaces}", spaces=spaces)
+    return localized("{pods} in {spaces}", pods=pods, spaces=spaces)
 
 
 def _rules(rules: list[Object], peers: str) -> tuple[DisplayText, ...]:
@@ -112,8 +112,8 @@ def _rules(rules: list[Object], peers: str) -> tuple[DisplayText, ...]:
             "-".join(str(port[key]) for key in ("port", "endPort") if key in port) or port.get("protocol", "")
             for port in rule.get("ports") or ()
         )
-        for who in [_peer(peer) for peer in rule.get(peers) or ()] or [localized("all", "모두")]:
-            found.append(localized("{who} on {ports}", "{who} ({ports} 포트)", who=who, ports=ports) if ports else who)
+        for who in [_peer(peer) for peer in rule.get(peers) or ()] or [localized("all")]:
+            found.append(localized("{who} on {ports}", who=who, ports=ports) if ports else who)
     return tuple(localize(text, 60) for text in found[:MOST_RULES])
 
 

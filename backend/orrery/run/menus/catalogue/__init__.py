@@ -24,13 +24,13 @@ from orrery.run.menus.catalogue.subject import ClusterView, MenuSubject
 
 # In the order of the menus. Long lists show these headings.
 _SECTIONS = (
-    (localized("Workloads", "워크로드"), (cluster, samples)),
-    (localized("Machine", "머신"), (nodes,)),
-    (localized("Rollout", "롤아웃"), (rollouts,)),
-    (localized("Size and availability", "규모와 가용성"), (workloads,)),
-    (localized("Configuration", "설정"), (settings,)),
-    (localized("Placement", "배치"), (placement,)),
-    (localized("Traffic", "트래픽"), (services,)),
+    (localized("Workloads"), (cluster, samples)),
+    (localized("Machine"), (nodes,)),
+    (localized("Rollout"), (rollouts,)),
+    (localized("Size and availability"), (workloads,)),
+    (localized("Configuration"), (settings,)),
+    (localized("Placement"), (placement,)),
+    (localized("Traffic"), (services,)),
     ("", (usage, access, fields, objects)),
 )
 ACTIONS: dict[str, MenuAction] = {
@@ -54,14 +54,10 @@ def find_action(view: ClusterView, name: str, address: str) -> tuple[MenuAction,
     """Raises ValueError if either is missing, or if the action does not apply."""
     action, subject = ACTIONS.get(name), view.subject(address)
     if subject is None or not subject.types:
-        raise ValueError(localized(
-            "{name} no longer exists: choose another object",
-            "{name}(이/가) 더 이상 없습니다. 다른 오브젝트를 선택하세요.", name=address.rpartition("/")[2],
-        ))
+        raise ValueError(localized("{name} no longer exists: choose another object", name=address.rpartition("/")[2]))
     if action is None or not action.applies_to(subject):
         raise ValueError(localized(
             "the action {action} is not available for {name} right now: open its menu again",
-            "지금은 {name}에 {action} 작업을 할 수 없습니다. 메뉴를 다시 여세요.",
             name=subject.name or subject.address, action=name,
         ))
     return action, subject

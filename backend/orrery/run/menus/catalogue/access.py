@@ -25,13 +25,13 @@ def _grant(it: MenuSubject, form: Values) -> str:
 
 ACTIONS = (
     MenuAction(
-        "permissions", localized("Permissions (can-i)", "권한 확인 (can-i)"), ON, "access", effect="report",
+        "permissions", localized("Permissions (can-i)"), ON, "access", effect="report",
         line=_list_permissions,
     ),
     MenuAction(
-        "grant", localized("Grant a role", "Role 부여"), ON, "key", line=_grant,
+        "grant", localized("Grant a role"), ON, "key", line=_grant,
         form=lambda it: [FormInput(
-            "role", localized("Role for its ServiceAccount", "ServiceAccount에 줄 Role"),
+            "role", localized("Role for its ServiceAccount"),
             choices=("view", "edit", "admin"),
         )],
     ),

@@ -20,7 +20,7 @@ def _form(it: MenuSubject) -> list[FormInput]:
         FormInput("name", NAME, it.view.free_name(DEPLOYMENTS, "default", "web")),
         FormInput("image", IMAGE, "nginx:1.27"),
         FormInput("replicas", REPLICAS, 3, NUMBER),
-        FormInput("priority", localized("Priority", "우선순위"), choices=(*PRIORITIES,)),
+        FormInput("priority", localized("Priority"), choices=(*PRIORITIES,)),
         FormInput("cpu", AMOUNTS["requests", "cpu"], "250m", optional(CPU)),
         FormInput("memory", AMOUNTS["requests", "memory"], "128Mi", optional(SIZE)),
     ]
@@ -48,22 +48,20 @@ def _run_too_big(it: MenuSubject, _: Values) -> str:
 
 ACTIONS = (
     MenuAction(
-        "run-deployment", localized("Run a Deployment", "Deployment 실행"), ON, "rocket", place="usual",
+        "run-deployment", localized("Run a Deployment"), ON, "rocket", place="usual",
         need="faults", line=_run,
     ),
     MenuAction(
-        "run-custom", localized("Choose image, size and priority", "이미지, 크기, 우선순위 지정"), ON, "gear",
+        "run-custom", localized("Choose image, size and priority"), ON, "gear",
         place="usual", need="faults", line=_run, form=_form,
     ),
     MenuAction(
-        "run-too-big", localized("Run an oversized Deployment", "어느 노드에도 들어가지 않는 크기로 실행"), ON,
+        "run-too-big", localized("Run an oversized Deployment"), ON,
         "scheduling", place="usual", need="faults", line=_run_too_big,
     ),
     MenuAction(
-        "add-worker", localized("Add a worker", "워커 추가"), (*ON, "zone"), "plus", place="usual",
+        "add-worker", localized("Add a worker"), (*ON, "zone"), "plus", place="usual",
         effect="machine", need="faults", change=lambda it, _: it.view.run.workers.add(it.name),
-        note=lambda it: localized(
-            "A new machine starts and joins the cluster.", "새 머신이 켜지고 클러스터에 조인합니다."
-        ),
+        note=lambda it: localized("A new machine starts and joins the cluster."),
     ),
 )

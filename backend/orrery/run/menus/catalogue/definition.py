@@ -46,20 +46,19 @@ class FormInput:
         return value
 
     def about(self, text: str) -> LocalizedText:
-        return localized("{label}: {text}", "{label}: {text}", label=self.label, text=text)
+        return localized("{label}: {text}", label=self.label, text=text)
 
     def _problem(self, value: str) -> str:
         if self.choices and value not in self.choices:
             some = textwrap.shorten(", ".join(self.choices), 160, placeholder=" …")
-            return localized("choose one of {some}", "{some} 중에서 고르세요.", some=some)
+            return localized("choose one of {some}", some=some)
         if len(value) > LONGEST_VALUE:
             return localized(
-                "enter at most {most} characters; this text has {count}",
-                "{most}자 이하로 입력하세요. 지금은 {count}자입니다.", most=LONGEST_VALUE, count=len(value),
+                "enter at most {most} characters; this text has {count}", most=LONGEST_VALUE, count=len(value),
             )
         problem = "" if self.choices else self.rule.problem(value)
         if not problem and _CONTROL.search(value):
-            return localized("enter one line of text, without tabs", "탭 없이 한 줄로 입력하세요.")
+            return localized("enter one line of text, without tabs")
         return problem
 
     def field(self) -> FormField:
@@ -105,8 +104,7 @@ class MenuAction:
         values = {each.name: value for each, value in self._inputs(subject, given)}
         for name in (each for each in given if each not in values):
             raise ValueError(localized(
-                "{action} currently has no field {name}: open its form again",
-                "지금은 {action} 작업에 {name} 필드가 없습니다. 양식을 다시 여세요.", action=self.id, name=name[:40],
+                "{action} currently has no field {name}: open its form again", action=self.id, name=name[:40],
             ))
         return values
 

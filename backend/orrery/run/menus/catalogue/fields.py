@@ -21,19 +21,17 @@ _INTEGER = re.compile(r"0|-?[1-9][0-9]*")
 _NUMBER = re.compile(r"-?(0|[1-9][0-9]{0,18})(\.[0-9]+)?")
 _BOOLEANS = ("true", "false")
 _INT32 = numbers(-(2**31), 2**31 - 1)
-_TIME = accepting(is_time, localized(
-    "enter a time such as 2026-01-01T09:00:00Z", "2026-01-01T09:00:00Z 같은 시각을 입력하세요."
-))
+_TIME = accepting(is_time, localized("enter a time such as 2026-01-01T09:00:00Z"))
 # By type. To a value of the wrong type, the API server would answer with the whole object.
 _RULES = {
     "int32": _INT32,
     "int64": numbers(-(2**63), 2**63 - 1),
-    "double": accepting(_NUMBER.fullmatch, localized("enter a number", "숫자를 입력하세요.")),
-    "boolean": accepting(_BOOLEANS.__contains__, localized("enter true or false", "true 또는 false를 입력하세요.")),
+    "double": accepting(_NUMBER.fullmatch, localized("enter a number")),
+    "boolean": accepting(_BOOLEANS.__contains__, localized("enter true or false")),
     "IntOrString": ValueRule(lambda text: _INT32.problem(text) if _INTEGER.fullmatch(text) else ""),
     "byte": accepting(
         re.compile(r"([A-Za-z0-9+/]{4})*([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?").fullmatch,
-        localized("enter text in Base64", "Base64로 인코딩한 값을 입력하세요."),
+        localized("enter text in Base64"),
     ),
     "Time": _TIME,
     "MicroTime": _TIME,
@@ -72,7 +70,7 @@ def _type(it: MenuSubject, path: FieldPath) -> str:
 
 def _form(it: MenuSubject) -> list[FormInput]:
     fields = _fields(it)
-    value = FormInput("value", localized("New value", "새 값"), "", TEXT)
+    value = FormInput("value", localized("New value"), "", TEXT)
 
     def for_field(form: Values) -> FormInput:
         path = fields[form["field"]][0]
@@ -81,7 +79,7 @@ def _form(it: MenuSubject) -> list[FormInput]:
         return replace(value, label=_name(path), rule=rule)
 
     return [
-        FormInput("field", localized("Field (current value)", "필드 (현재 값)"), choices=[*fields]),
+        FormInput("field", localized("Field (current value)"), choices=[*fields]),
         replace(value, after=for_field),
     ]
 
@@ -104,7 +102,7 @@ def _change(it: MenuSubject, form: Values) -> str:
 
 ACTIONS = (
     MenuAction(
-        "set-field", localized("Change any field", "필드 값 변경"), ("object",), "yaml", line=_change, form=_form,
+        "set-field", localized("Change any field"), ("object",), "yaml", line=_change, form=_form,
         when=lambda it: "pods" not in it.types and "nodes" not in it.types and _fields(it),  # theirs are nearly fixed
     ),
 )

@@ -10,7 +10,7 @@ from orrery.run.menus.catalogue.subject import WORKLOADS, MenuSubject
 from orrery.run.menus.catalogue.value_rules import OPTIONAL_WORD
 from orrery.terminal.tools.builtins import SHELL_TITLE
 
-KEY, VALUE = localized("Key", "키"), localized("Value", "값")
+KEY, VALUE = localized("Key"), localized("Value")
 
 
 def _label_form(it: MenuSubject) -> list[FormInput]:
@@ -24,18 +24,18 @@ def own_labels_first(labels: list[str]) -> list[str]:
 
 
 _DELETE = MenuAction(
-    "delete", localized("Delete", "삭제"), ("pods",), "trash", place="usual",
+    "delete", localized("Delete"), ("pods",), "trash", place="usual",
     line=lambda it, _: kubectl(it, "delete", it.reference, "--wait=false"),
     when=lambda it: not is_deleting(it.document),
 )
 
 ACTIONS = (
     MenuAction(
-        "logs", localized("Logs", "로그"), ("pods",), "file", place="usual", effect="logs", need="server",
+        "logs", localized("Logs"), ("pods",), "file", place="usual", effect="logs", need="server",
         line=lambda it, _: kubectl(it, "logs", "-f", it.reference),
     ),
     MenuAction(
-        "all-logs", localized("Logs of all Pods", "모든 Pod의 로그"), WORKLOADS, "file", effect="logs", need="server",
+        "all-logs", localized("Logs of all Pods"), WORKLOADS, "file", effect="logs", need="server",
         line=lambda it, _: kubectl(it, "logs", it.reference, "--all-pods"),
     ),
     MenuAction(
@@ -43,28 +43,28 @@ ACTIONS = (
         line=lambda it, _: kubectl(it, "exec", "-it", it.reference, "--", "sh"),
     ),
     MenuAction(
-        "describe", localized("Describe", "상세 정보 (describe)"), ("object",), "file", effect="report",
+        "describe", localized("Describe"), ("object",), "file", effect="report",
         line=lambda it, _: kubectl(it, "describe", it.reference),
     ),
     MenuAction(
-        "label", localized("Add a label", "레이블 추가"), ("object",), "plus", form=_label_form,
+        "label", localized("Add a label"), ("object",), "plus", form=_label_form,
         line=lambda it, form: kubectl(it, "label", it.reference, f"{form['key']}={form['value']}", "--overwrite"),
     ),
     MenuAction(
-        "unlabel", localized("Remove a label", "레이블 제거"), ("object",), "minus",
+        "unlabel", localized("Remove a label"), ("object",), "minus",
         line=lambda it, form: kubectl(it, "label", it.reference, f"{form['key']}-"),
         when=lambda it: labels_of(it.document),
         form=lambda it: [FormInput("key", KEY, choices=own_labels_first([*labels_of(it.document)]))],
     ),
     _DELETE,
     MenuAction(
-        "force-delete", localized("Force delete", "강제 삭제"), ("pods",), "trash", place="usual", danger=True,
+        "force-delete", localized("Force delete"), ("pods",), "trash", place="usual", danger=True,
         line=lambda it, _: kubectl(it, "delete", it.reference, "--force", "--grace-period=0", "--wait=false"),
         when=lambda it: is_deleting(it.document),
     ),
     # Nothing recreates most other objects, so deleting one takes a confirmation.
     replace(
-        _DELETE, id="delete-object", label=localized("Delete the {kind}", "{kind} 삭제", kind=""), on=("object",),
+        _DELETE, id="delete-object", label=localized("Delete the {kind}", kind=""), on=("object",),
         place="more", danger=True, form=lambda it: (), when=lambda it: "pods" not in it.types,
     ),
 )

@@ -9,14 +9,14 @@ from orrery.run.menus.catalogue.objects import own_labels_first
 from orrery.run.menus.catalogue.subject import ROLLING, MenuSubject
 from orrery.scheduler.pod_requirements.spreading import HOSTNAME, ZONE
 
-TAINT = localized("Taint", "테인트")
+TAINT = localized("Taint")
 
 
 def _spread_form(it: MenuSubject) -> list[FormInput]:
     keys = (HOSTNAME, ZONE) if any(ZONE in labels_of(node) for node in it.view.all_of(NODES)) else (HOSTNAME,)
-    otherwise = localized("If unsatisfiable", "분산할 수 없을 때")
+    otherwise = localized("If unsatisfiable")
     return [
-        FormInput("topologyKey", localized("Across", "분산 기준"), choices=keys),
+        FormInput("topologyKey", localized("Across"), choices=keys),
         FormInput("whenUnsatisfiable", otherwise, choices=("ScheduleAnyway", "DoNotSchedule")),
     ]
 
@@ -59,24 +59,24 @@ def _tolerate(it: MenuSubject, form: Values) -> str:
 
 ACTIONS = (
     MenuAction(
-        "spread", localized("Spread", "Pod 분산"), ("deployments", "statefulsets"), "scheduling",
+        "spread", localized("Spread"), ("deployments", "statefulsets"), "scheduling",
         line=_spread, form=_spread_form,
     ),
     MenuAction(
-        "anti-affinity", localized("Add anti-affinity", "안티-어피니티 추가"), ("deployments", "statefulsets"),
+        "anti-affinity", localized("Add anti-affinity"), ("deployments", "statefulsets"),
         "scheduling", line=_keep_apart, when=lambda it: not dig(it.pod_spec, "affinity", "podAntiAffinity"),
     ),
     MenuAction(
-        "select-nodes", localized("Node selector", "노드 셀렉터"), ROLLING, "node",
+        "select-nodes", localized("Node selector"), ROLLING, "node",
         line=_select_nodes, when=_node_labels,
-        form=lambda it: [FormInput("label", localized("Node label", "노드 레이블"), choices=_node_labels(it))],
+        form=lambda it: [FormInput("label", localized("Node label"), choices=_node_labels(it))],
     ),
     MenuAction(
-        "any-node", localized("Clear node selector", "노드 셀렉터 제거"), ROLLING, "node",
+        "any-node", localized("Clear node selector"), ROLLING, "node",
         line=lambda it, _: patch_pods(it, {"nodeSelector": None}), when=lambda it: it.pod_spec.get("nodeSelector"),
     ),
     MenuAction(
-        "tolerate", localized("Tolerate a taint", "톨러레이션 추가"), ROLLING, "tick",
+        "tolerate", localized("Tolerate a taint"), ROLLING, "tick",
         line=_tolerate, when=_untolerated, form=lambda it: [FormInput("taint", TAINT, choices=_untolerated(it))],
     ),
 )

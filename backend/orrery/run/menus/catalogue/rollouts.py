@@ -11,8 +11,8 @@ from orrery.run.menus.catalogue.definition import FormInput, MenuAction, Values
 from orrery.run.menus.catalogue.lines import kubectl, patch
 from orrery.run.menus.catalogue.subject import ROLLING, Document, MenuSubject
 
-IMAGE = localized("Image", "이미지")
-_STRATEGY = localized("Rollout strategy", "롤아웃 전략")
+IMAGE = localized("Image")
+_STRATEGY = localized("Rollout strategy")
 BROKEN_TAG = "broken"
 _VERSION = re.compile(r"(v?)([0-9]{1,9}(?:\.[0-9]{1,9})*)(.*)")
 _FIRST_VERSIONS = ("1.1", *map(str, range(30, 0, -1)))  # for an image without a version, such as nginx:latest
@@ -79,42 +79,39 @@ def _set_strategy(it: MenuSubject, form: Values) -> str:
 
 def _held_back(it: MenuSubject) -> str:
     if it.spec.get("paused"):
-        return localized(
-            "The rollout is paused, so no Pods will change until you resume it.",
-            "롤아웃이 일시 중지되어 있어 재개하기 전에는 Pod가 바뀌지 않습니다.",
-        )
+        return localized("The rollout is paused, so no Pods will change until you resume it.")
     return ""
 
 
 ACTIONS = (
     MenuAction(
-        "new-version", localized("New version", "새 버전"), ROLLING, "rocket", place="usual", note=_held_back,
+        "new-version", localized("New version"), ROLLING, "rocket", place="usual", note=_held_back,
         line=lambda it, _: _set_image(it, _next_image(it)), when=_next_image,
     ),
     MenuAction(
-        "broken-version", localized("Broken version", "잘못된 버전"), ROLLING, "bolt", danger=True, note=_held_back,
+        "broken-version", localized("Broken version"), ROLLING, "bolt", danger=True, note=_held_back,
         line=lambda it, _: _set_image(it, _broken_image(it)), when=_broken_image,
     ),
     MenuAction(
-        "roll-back", localized("Roll back", "롤백"), ROLLING, "undo",
+        "roll-back", localized("Roll back"), ROLLING, "undo",
         line=lambda it, _: kubectl(it, "rollout", "undo", it.reference),
     ),
     MenuAction(
-        "restart", localized("Restart the Pods", "Pod 재시작"), ROLLING, "restart",
+        "restart", localized("Restart the Pods"), ROLLING, "restart",
         line=lambda it, _: kubectl(it, "rollout", "restart", it.reference),
     ),
     MenuAction(
-        "set-image", localized("Set the image", "이미지 변경"), ROLLING, "registry", note=_held_back,
+        "set-image", localized("Set the image"), ROLLING, "registry", note=_held_back,
         line=lambda it, form: _set_image(it, form["image"]),
         form=lambda it: [FormInput("image", IMAGE, it.container.get("image", ""))],
     ),
     MenuAction("strategy", _STRATEGY, ("deployments",), "gear", line=_set_strategy, form=_strategy_form),
     MenuAction(
-        "pause-rollout", localized("Pause the rollout", "롤아웃 일시 중지"), ("deployments",), "pause",
+        "pause-rollout", localized("Pause the rollout"), ("deployments",), "pause",
         line=lambda it, _: kubectl(it, "rollout", "pause", it.reference), when=lambda it: not it.spec.get("paused"),
     ),
     MenuAction(
-        "resume-rollout", localized("Resume the rollout", "롤아웃 재개"), ("deployments",), "play", place="usual",
+        "resume-rollout", localized("Resume the rollout"), ("deployments",), "play", place="usual",
         line=lambda it, _: kubectl(it, "rollout", "resume", it.reference), when=lambda it: it.spec.get("paused"),
     ),
 )

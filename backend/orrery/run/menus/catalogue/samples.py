@@ -53,25 +53,25 @@ def _stateful_set(it: MenuSubject, _: Values) -> str:
 
 ACTIONS = (
     MenuAction(
-        "run-job", localized("Run a Job", "Job 실행"), ON, "rocket", need="faults",
+        "run-job", localized("Run a Job"), ON, "rocket", need="faults",
         line=lambda it, _: kubectl(it, "create", "job", _name(it, JOBS, "report"), *_BATCH),
     ),
     MenuAction(
-        "run-cron-job", localized("Run a CronJob", "CronJob 실행"), ON, "clock", need="faults",
+        "run-cron-job", localized("Run a CronJob"), ON, "clock", need="faults",
         line=lambda it, _: kubectl(it, "create", "cronjob", _name(it, CRONJOBS, "tick"), "--schedule=* * * * *",
                                    *_BATCH),
     ),
     MenuAction(
-        "trigger", localized("Run it now", "지금 실행"), ("cronjobs",), "play", place="usual",
+        "trigger", localized("Run it now"), ("cronjobs",), "play", place="usual",
         line=lambda it, _: kubectl(
             it, "create", "job", it.view.free_name(JOBS, it.namespace, f"{it.name}-now"), f"--from={it.reference}"
         ),
     ),
     MenuAction(
-        "run-daemon-set", localized("Run a DaemonSet", "DaemonSet 실행"), ON, "node", need="faults", line=_daemon_set
+        "run-daemon-set", localized("Run a DaemonSet"), ON, "node", need="faults", line=_daemon_set
     ),
     MenuAction(
-        "run-stateful-set", localized("Run a StatefulSet", "StatefulSet 실행"), ON, "disk", need="faults",
+        "run-stateful-set", localized("Run a StatefulSet"), ON, "disk", need="faults",
         line=_stateful_set,
     ),
 )

@@ -115,10 +115,7 @@ def _block(it: MenuSubject, form: Values) -> str:
 def _block_note(it: MenuSubject) -> str:
     if not any(dig(each, "spec", "ingress") for each in it.view.all_of(NETWORKPOLICIES, it.namespace)):
         return ""
-    return localized(
-        "Policies are additive: traffic that another policy allows still gets through.",
-        "정책은 누적됩니다. 다른 정책이 허용하는 트래픽은 계속 통과합니다.",
-    )
+    return localized("Policies are additive: traffic that another policy allows still gets through.")
 
 
 def _takes_traffic(it: MenuSubject) -> bool:
@@ -127,52 +124,49 @@ def _takes_traffic(it: MenuSubject) -> bool:
 
 ACTIONS = (
     MenuAction(
-        REQUEST, localized("Send a request", "요청 하나 보내기"), ON, "sequence", place="usual", effect="report",
+        REQUEST, localized("Send a request"), ON, "sequence", place="usual", effect="report",
         line=_request, when=_takes_traffic,
     ),
     MenuAction(
-        "more-traffic", localized("More traffic", "트래픽 늘리기"), ON, "plus", place="usual",
+        "more-traffic", localized("More traffic"), ON, "plus", place="usual",
         line=lambda it, _: _set_traffic(it, min(MOST_VISITORS, 2 * _visitor_count(it) or FIRST_VISITORS)),
         when=lambda it: _takes_traffic(it) and _visitor_count(it) < MOST_VISITORS,
     ),
     MenuAction(
-        "less-traffic", localized("Less traffic", "트래픽 줄이기"), ON, "minus", place="usual",
+        "less-traffic", localized("Less traffic"), ON, "minus", place="usual",
         line=lambda it, _: _set_traffic(it, _visitor_count(it) // 2), when=_visitor_count,
     ),
     MenuAction(
-        "traffic", localized("Set the traffic", "트래픽 설정"), ON, "charts",
+        "traffic", localized("Set the traffic"), ON, "charts",
         line=lambda it, form: _set_traffic(it, form["visitors"]), when=_takes_traffic,
-        form=lambda it: [FormInput("visitors", localized("Visitors", "방문자 수"), _visitor_count(it), _VISITOR_COUNT)],
-        note=lambda it: localized(
-            "Each visitor is a Pod that sends a request every two seconds.",
-            "방문자 하나는 2초마다 요청을 보내는 Pod 하나입니다.",
-        ),
+        form=lambda it: [FormInput("visitors", localized("Visitors"), _visitor_count(it), _VISITOR_COUNT)],
+        note=lambda it: localized("Each visitor is a Pod that sends a request every two seconds."),
     ),
     MenuAction(
-        "selector", localized("Change the selector", "셀렉터 변경"), ON, "search", form=_selector_form,
+        "selector", localized("Change the selector"), ON, "search", form=_selector_form,
         line=_set_selector, undo="restore-selector",
     ),
     MenuAction(
-        "restore-selector", localized("Previous selector", "이전 셀렉터로"), ON, "undo", place="usual",
+        "restore-selector", localized("Previous selector"), ON, "undo", place="usual",
         line=lambda it, _: kubectl(it, "set", "selector", it.reference, _previous_selector(it)),
         when=_previous_selector,
     ),
     MenuAction(
-        "recreate", localized("Create it again", "다시 만들기"), (DELETED_SERVICE,), "undo", place="usual",
+        "recreate", localized("Create it again"), (DELETED_SERVICE,), "undo", place="usual",
         line=_recreate,
     ),
     MenuAction(
-        "block", localized("Block with a NetworkPolicy", "NetworkPolicy로 차단"), ON, "shield", place="usual",
+        "block", localized("Block with a NetworkPolicy"), ON, "shield", place="usual",
         line=_block, when=lambda it: it.spec.get("selector") and not _is_blocked(it),
         danger=True, note=_block_note, undo="unblock",
     ),
     MenuAction(
-        "allow-only", localized("Allow only one caller", "한 곳에서만 허용"), ON, "shield", undo="unblock",
+        "allow-only", localized("Allow only one caller"), ON, "shield", undo="unblock",
         line=_block, when=lambda it: it.spec.get("selector") and _callers(it),
-        form=lambda it: [FormInput("caller", localized("Pods with the label", "Pod 레이블"), choices=_callers(it))],
+        form=lambda it: [FormInput("caller", localized("Pods with the label"), choices=_callers(it))],
     ),
     MenuAction(
-        "unblock", localized("Unblock", "차단 해제"), ON, "heal", place="usual",
+        "unblock", localized("Unblock"), ON, "heal", place="usual",
         line=lambda it, _: kubectl(it, "delete", f"networkpolicy/{_policy_name(it)}"), when=_is_blocked,
     ),
 )

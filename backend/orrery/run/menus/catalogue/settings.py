@@ -25,7 +25,7 @@ def _set_key(it: MenuSubject, form: Values) -> str:
 def _namespace(it: MenuSubject) -> FormInput:
     newest_first = [*map(name_of, it.view.all_of(NAMESPACES))][::-1]
     names = sorted(newest_first, key=lambda name: name.startswith("kube-"))
-    return FormInput("namespace", localized("In the namespace", "네임스페이스"), choices=names)
+    return FormInput("namespace", localized("In the namespace"), choices=names)
 
 
 def _creating(action: str, label: LocalizedText, name: str, *words: str) -> MenuAction:
@@ -48,11 +48,11 @@ def _sources(it: MenuSubject) -> list[str]:
 def _mount_form(it: MenuSubject) -> list[FormInput]:
     used = [each["mountPath"].rstrip("/") for each in it.container.get("volumeMounts") or ()]
     free = accepting(lambda path: path.startswith("/") and path.rstrip("/") not in used, localized(
-        "enter an absolute path where nothing is mounted yet", "아직 마운트에 쓰이지 않은 절대 경로를 입력하세요."
+        "enter an absolute path where nothing is mounted yet"
     ))
     return [
-        FormInput("source", localized("Files from", "파일 출처"), choices=_sources(it)),
-        FormInput("path", localized("Mount path", "마운트 경로"), first_free("/etc/config", used.__contains__), free),
+        FormInput("source", localized("Files from"), choices=_sources(it)),
+        FormInput("path", localized("Mount path"), first_free("/etc/config", used.__contains__), free),
     ]
 
 
@@ -65,7 +65,7 @@ def _mount(it: MenuSubject, form: Values) -> str:
 
 
 def _quota_form(it: MenuSubject) -> list[FormInput]:
-    return [_namespace(it), FormInput("pods", localized("Maximum Pods", "최대 Pod 수"), 10, NUMBER)]
+    return [_namespace(it), FormInput("pods", localized("Maximum Pods"), 10, NUMBER)]
 
 
 def _add_quota(it: MenuSubject, form: Values) -> str:
@@ -75,33 +75,33 @@ def _add_quota(it: MenuSubject, form: Values) -> str:
 
 ACTIONS = (
     MenuAction(
-        "set-env", localized("Set a variable", "환경 변수 설정"), ROLLING, "gear", form=lambda it: _SETTING,
+        "set-env", localized("Set a variable"), ROLLING, "gear", form=lambda it: _SETTING,
         line=lambda it, form: kubectl(it, "set", "env", it.reference, f"{form['key']}={form['value']}"),
     ),
     MenuAction(
-        "env-from", localized("Use a ConfigMap or Secret", "ConfigMap·Secret 사용"), ROLLING, "key", when=_sources,
+        "env-from", localized("Use a ConfigMap or Secret"), ROLLING, "key", when=_sources,
         line=lambda it, form: kubectl(it, "set", "env", it.reference, f"--from={form['source']}"),
-        form=lambda it: [FormInput("source", localized("Variables from", "환경 변수 출처"), choices=_sources(it))],
+        form=lambda it: [FormInput("source", localized("Variables from"), choices=_sources(it))],
     ),
     MenuAction(
-        "mount", localized("Mount a ConfigMap or Secret", "ConfigMap·Secret 마운트"), ROLLING, "disk", when=_sources,
+        "mount", localized("Mount a ConfigMap or Secret"), ROLLING, "disk", when=_sources,
         line=_mount, form=_mount_form,
     ),
     MenuAction(
-        "env", localized("Show the variables", "환경 변수 보기"), ("pods",), "eye", effect="report",
+        "env", localized("Show the variables"), ("pods",), "eye", effect="report",
         line=lambda it, _: kubectl(it, "exec", it.reference, "--", "env"),
     ),
-    _creating("create-config-map", localized("Create a ConfigMap", "ConfigMap 만들기"), "settings", "configmap"),
-    _creating("create-secret", localized("Create a Secret", "Secret 만들기"), "credentials", "secret", "generic"),
+    _creating("create-config-map", localized("Create a ConfigMap"), "settings", "configmap"),
+    _creating("create-secret", localized("Create a Secret"), "credentials", "secret", "generic"),
     MenuAction(
-        "decode", localized("Decode the values", "값 디코딩"), ("secrets",), "eye", place="usual", effect="report",
+        "decode", localized("Decode the values"), ("secrets",), "eye", place="usual", effect="report",
         line=lambda it, _: kubectl(it, "get", it.reference, "-o", _DECODED),
     ),
     MenuAction(
-        "set-key", localized("Set a key", "키 설정"), ("configmaps", "secrets"), "key", place="usual",
+        "set-key", localized("Set a key"), ("configmaps", "secrets"), "key", place="usual",
         line=_set_key, form=lambda it: _PASSWORD if "secrets" in it.types else _SETTING,
     ),
     MenuAction(
-        "quota", localized("Add a quota", "쿼터 추가"), ("cluster",), "shield", line=_add_quota, form=_quota_form
+        "quota", localized("Add a quota"), ("cluster",), "shield", line=_add_quota, form=_quota_form
     ),
 )

@@ -9,7 +9,7 @@ from orrery.run.menus.catalogue.subject import MenuSubject
 
 ON = ("cluster", "pods", "nodes")
 INSTALL_METRICS = f"kubectl apply -f {METRICS_SERVER_URL}"
-_LABEL = localized("CPU and memory use", "CPU·메모리 사용량")
+_LABEL = localized("CPU and memory use")
 
 
 def lacks_metrics(it: MenuSubject) -> bool:
@@ -28,7 +28,6 @@ ACTIONS = (
         form=lambda it: (),
         note=lambda it: localized(
             "This requires the metrics-server add-on. Install it, then try again in half a minute.",
-            "metrics-server 애드온이 필요합니다. 설치한 뒤 30초쯤 지나서 다시 확인하세요.",
         ),
     ),
 )

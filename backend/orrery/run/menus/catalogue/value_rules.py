@@ -36,10 +36,7 @@ def accepting(accepts: Callable[[str], object], remedy: str, *, is_number: bool 
 
 
 def numbers(least: int, most: int) -> ValueRule:
-    remedy = localized(
-        "enter a whole number from {least} to {most}", "{least}부터 {most}까지의 정수를 입력하세요.",
-        least=str(least), most=str(most),
-    )
+    remedy = localized("enter a whole number from {least} to {most}", least=str(least), most=str(most))
     return accepting(
         lambda text: re.fullmatch(r"0|-?[1-9][0-9]{0,18}", text) and least <= int(text) <= most, remedy,
         is_number=True,
@@ -54,11 +51,10 @@ def _size_problem(text: str) -> str:
     if _is_amount(text):
         return ""
     if (written := _WRITTEN_SIZE.fullmatch(text)) is None:
-        return localized("enter an amount such as 128Mi, 500M or 1Gi", "128Mi, 500M, 1Gi 같은 수량을 입력하세요.")
+        return localized("enter an amount such as 128Mi, 500M or 1Gi")
     number, prefix = written[1], written[2].upper() if written[2] else _KOREAN_PREFIXES[written[3]]
     return localized(
-        "enter {decimal} or {binary}", "{decimal} 또는 {binary} 형식으로 입력하세요.",
-        decimal=number + prefix.replace("K", "k"), binary=f"{number}{prefix}i",
+        "enter {decimal} or {binary}", decimal=number + prefix.replace("K", "k"), binary=f"{number}{prefix}i",
     )
 
 
@@ -69,20 +65,12 @@ def _size_remark(text: str) -> str:
     if written[2]:
         return localized(
             "{text} means {bytes} bytes, because m is a thousandth. For mebibytes, enter {number}Mi.",
-            "m은 1000분의 1이므로 {text}은 {bytes}바이트입니다. 메비바이트라면 {number}Mi로 입력하세요.",
             text=text, bytes=f"{quantity.milli(text) / 1000:,.3f}".rstrip("0").rstrip("."), number=written[1],
         )
     usual = text + ("Gi" if quantity.units(text) <= _MOST_USUAL_GIB else "Mi")
     if quantity.milli(text) == 1000:
-        return localized(
-            "{text} means 1 byte. If you meant more, add a unit, as in {usual}.",
-            "단위가 없는 {text}(은/는) 1바이트입니다. 더 큰 값이라면 {usual}처럼 단위를 붙이세요.",
-            text=text, usual=usual,
-        )
-    return localized(
-        "{text} means {text} bytes. If you meant more, add a unit, as in {usual}.",
-        "단위가 없으면 {text}바이트입니다. 더 큰 값이라면 {usual}처럼 단위를 붙이세요.", text=text, usual=usual,
-    )
+        return localized("{text} means 1 byte. If you meant more, add a unit, as in {usual}.", text=text, usual=usual)
+    return localized("{text} means {text} bytes. If you meant more, add a unit, as in {usual}.", text=text, usual=usual)
 
 
 def _cpu_remark(text: str) -> str:
@@ -91,7 +79,6 @@ def _cpu_remark(text: str) -> str:
         return ""
     return localized(
         "{text} means {count} whole CPUs. For thousandths of a CPU, enter {number}m.",
-        "{text}(은/는) CPU {count}개를 뜻합니다. 1000분의 1 단위라면 {number}m으로 입력하세요.",
         text=text, count=f"{quantity.units(text):,}", number=written[1],
     )
 
@@ -102,16 +89,13 @@ def optional(rule: ValueRule) -> ValueRule:
 
 
 NUMBER, PORT = numbers(0, MOST_REPLICAS), numbers(1, 65_535)
-AMOUNT = accepting(_is_amount, localized("enter an amount such as 250m or 2", "250m, 2 같은 수량을 입력하세요."))
+AMOUNT = accepting(_is_amount, localized("enter an amount such as 250m or 2"))
 CPU, SIZE = ValueRule(AMOUNT.problem, _cpu_remark), ValueRule(_size_problem, _size_remark)
 TEXT = ValueRule()
 # To kubectl, a dash at the start means an option, a dash at the end a removal, and = and , separate values.
 WORD = accepting(
     re.compile(r"(?!-)[^\s=,]+(?<!-)").fullmatch,
-    localized(
-        "enter a single word without spaces, commas or = signs; it must not start or end with a dash",
-        "공백, =, 쉼표가 없고 -로 시작하거나 끝나지 않는 값을 입력하세요.",
-    ),
+    localized("enter a single word without spaces, commas or = signs; it must not start or end with a dash"),
 )
 OPTIONAL_WORD = optional(WORD)
 

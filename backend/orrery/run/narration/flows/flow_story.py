@@ -22,9 +22,9 @@ _OUTCOMES: dict[type[TraceEvent], str] = {
     RequestAudited: API_SERVER,
     EtcdApplied: "etcd",
     NameAnswered: "CoreDNS",
-    ServiceRouted: localized("kube-proxy's rules", "kube-proxy 규칙"),
+    ServiceRouted: localized("kube-proxy's rules"),
     PolicyDecided: "NetworkPolicy",
-    RequestEnded: localized("The client", "클라이언트"),
+    RequestEnded: localized("The client"),
 }
 
 

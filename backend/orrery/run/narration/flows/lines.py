@@ -14,16 +14,16 @@ RUNNING = "running"  # the kind of a fact that is not over
 AFTERMATH = ("gone", "endpoints")
 
 _SEVERAL = {
-    "created": localized("created {count} Pods", "Pod {count}개를 만들었습니다", count=0),
-    "scheduled": localized("chose nodes for {count} Pods", "Pod {count}개에 노드를 배정했습니다", count=0),
-    "unschedulable": localized("found no node for {count} Pods", "Pod {count}개에 맞는 노드가 없습니다", count=0),
-    "started": localized("started {count} Pods", "Pod {count}개를 시작했습니다", count=0),
-    "ready": localized("reported {count} Pods Ready", "Pod {count}개가 Ready라고 보고했습니다", count=0),
-    "lost": localized("marked {count} Pods not ready", "Pod {count}개를 준비 안 됨으로 표시했습니다", count=0),
-    "evicted": localized("evicted {count} Pods", "Pod {count}개를 축출했습니다", count=0),
-    "deleted": localized("deleted {count} Pods", "Pod {count}개를 삭제했습니다", count=0),
-    "gone": localized("removed {count} Pods", "Pod {count}개를 제거했습니다", count=0),
-    "stored": localized("stored {count} objects in etcd", "오브젝트 {count}개를 etcd에 저장했습니다", count=0),
+    "created": localized("created {count} Pods", count=0),
+    "scheduled": localized("chose nodes for {count} Pods", count=0),
+    "unschedulable": localized("found no node for {count} Pods", count=0),
+    "started": localized("started {count} Pods", count=0),
+    "ready": localized("reported {count} Pods Ready", count=0),
+    "lost": localized("marked {count} Pods not ready", count=0),
+    "evicted": localized("evicted {count} Pods", count=0),
+    "deleted": localized("deleted {count} Pods", count=0),
+    "gone": localized("removed {count} Pods", count=0),
+    "stored": localized("stored {count} objects in etcd", count=0),
 }
 
 
@@ -55,7 +55,7 @@ def joined(facts: Sequence[CausalFact], kind: str) -> CausalFact:
         text = (
             _SEVERAL[kind].filled({"count": count})
             if kind in _SEVERAL
-            else localized("{text}, and {more} more like it", "{text}(같은 일 {more}건 더)", text=text, more=count - 1)
+            else localized("{text}, and {more} more like it", text=text, more=count - 1)
         )
     return replace(
         last,
@@ -77,7 +77,7 @@ def story_of(title: str, facts: Sequence[CausalFact]) -> Story:
     if len(told) > MOST_LINES:
         head = MOST_LINES // 2 - 1
         middle = told[head : head + len(told) - MOST_LINES + 1]
-        text = localized("took {count} further steps", "{count}단계를 더 거쳤습니다", count=len(middle))
+        text = localized("took {count} further steps", count=len(middle))
         told[head : head + len(middle)] = [
             CausalFact("more", "", CLUSTER, text, "plain", began_ns=middle[0].began_ns, time_ns=middle[-1].time_ns)
         ]

@@ -16,7 +16,7 @@ from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.scheduler.reporting.why import deciding_scores
 
 MOST_VICTIMS = 2  # that are named
-_NO_REQUESTS = localized("requests nothing", "요청량 없음")
+_NO_REQUESTS = localized("requests nothing")
 _DOMAIN = re.compile(r"[\w.-]+\.[a-z]+/")  # of a label's key
 
 
@@ -47,7 +47,7 @@ def _requests(decision: SchedulingDecision) -> DecisionPart:
     amounts += [f"{amount} {resource.rpartition('/')[2]}" for resource, amount in asked.items()]
     rules = [_DOMAIN.sub("", text) for field, text in decision.constraints if field not in ("toleration", "preferred")]
     needs = cut(", ".join((*amounts[: 2 - bool(rules)], *rules)), 20)
-    label = localized("needs {needs}", "요청: {needs}", needs=needs) if needs else _NO_REQUESTS
+    label = localized("needs {needs}", needs=needs) if needs else _NO_REQUESTS
     return DecisionPart("asks", {"cpu_milli": cpu_milli, "memory_bytes": units(memory), "label": label})
 
 
@@ -66,9 +66,9 @@ def _without_node(decision: SchedulingDecision) -> DecisionPart:
         return DecisionPart("refused", {"label": NO_NODE_FITS, "is_last": True})
     node, victims = decision.preemption.node, [pod_name(each.pod) for each in decision.preemption.victims]
     named = ", ".join(victims[:MOST_VICTIMS]) + f" +{len(victims) - MOST_VICTIMS}" * (len(victims) > MOST_VICTIMS)
-    evicts = localized("evicts {victims}", "{victims} 축출", victims=named)
+    evicts = localized("evicts {victims}", victims=named)
     return DecisionPart("preemption", {
-        "label": localized("higher priority", "우선순위 높음"),
+        "label": localized("higher priority"),
         "nodes": (NodeResult(node=node, text=localize(evicts)),),
     })
 
@@ -80,7 +80,7 @@ def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
     least = {plugin: min(own.get(plugin, 0) for own in points.values()) for plugin in plugins}
     if nodes:
         shared = tuple(NodeResult(node=node, points=sum(least.values())) for node in points)
-        yield DecisionPart("score", {"label": localized("base score", "기본 점수"), "nodes": shared})
+        yield DecisionPart("score", {"label": localized("base score"), "nodes": shared})
     for place, plugin in enumerate(plugins):
         more = [NodeResult(node=node, points=own.get(plugin, 0) - least[plugin]) for node, own in points.items()]
         if any(each.points for each in more):
@@ -90,17 +90,17 @@ def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
 
 def _choice(decision: SchedulingDecision, node: str, scored: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
     if decision.is_restored:
-        label = localized("restored", "복원됨")
+        label = localized("restored")
     elif decision.ties > 1:
         tied = tuple(NodeResult(node=each) for each in sorted({*decision.tied, node}))
         yield DecisionPart("lot", {"nodes": tied, "node": node})
-        label = localized("random pick", "무작위 선택")
+        label = localized("random pick")
     elif scored and (plugins := [*deciding_scores(node, scored)]):
         label = _reason(plugins)
     elif scored:
-        label = localized("highest score", "최고점")
+        label = localized("highest score")
     else:
-        label = localized("only choice", "유일한 후보")
+        label = localized("only choice")
     yield DecisionPart("choice", {"label": label, "node": node})
 
 
@@ -108,5 +108,5 @@ def _reason(plugins: Sequence[str]) -> LocalizedText:
     """Returns the label that names the plugins that decided for a node."""
     what = [scorer_words(plugin, 0)[0] for plugin in plugins]
     if len(plugins) == 1:
-        return localized("best: {what}", "최고: {what}", what=what[0])
+        return localized("best: {what}", what=what[0])
     return localized("{first} + {last}", first=what[:-1], last=what[-1])

@@ -157,4 +157,4 @@ class FollowedPod:
 
 
 def _node_words(node: str) -> str:
-    return localized("node: {node}", "노드: {node}", node=cut(node, 20)) if node else NO_NODE
+    return localized("node: {node}", node=cut(node, 20)) if node else NO_NODE

@@ -69,7 +69,7 @@ class MessageMoments:
         elif after is not None and is_deleting(after.document):
             label = "Terminating"
         else:
-            label = DELETED if after is None else localized("changed", "수정됨")
+            label = DELETED if after is None else localized("changed")
         self._log.add(
             "stored", event.id, flow=event.flow, source=API, target=ETCD, protocol="etcd", subject=subject, label=label
         )

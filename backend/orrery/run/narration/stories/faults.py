@@ -14,7 +14,7 @@ from orrery.run.narration.stories.wording import short
 from orrery.run.words.fault_texts import FAULT_TEXTS
 from orrery.run.words.names import component_name, cut, pod_name
 
-_CHAOS = localized("Random faults", "무작위 장애")
+_CHAOS = localized("Random faults")
 
 
 class ClusterCondition(NamedTuple):
@@ -76,7 +76,7 @@ class ObservedFault:
             return short(self.subject)
         first, more = short(nodes[0]), len(nodes) - 1
         return (
-            localized("{name} (with {more} more)", "{name} 외 {more}개 노드", name=first, more=more) if more else first
+            localized("{name} (with {more} more)", name=first, more=more) if more else first
         )
 
     @property
@@ -88,8 +88,8 @@ class ObservedFault:
         if self.name in FAULT_TEXTS:
             return self._filled(FAULT_TEXTS[self.name].sentence)
         if self.is_repair:
-            return localized("The random faults stop, and are repaired.", "무작위 장애가 멈추고 모두 복구됩니다.")
-        return localized("From now on, faults are injected at random.", "이제부터 장애가 무작위로 주입됩니다.")
+            return localized("The random faults stop, and are repaired.")
+        return localized("From now on, faults are injected at random.")
 
     def _filled(self, text: LocalizedText) -> str:
         if self.hits_container:

@@ -34,15 +34,9 @@ _EVENTS = (
     SchedulingDecision, SandboxChanged, ContainerChanged, ProbeResult, RaftStateChanged, VoteCast, VotesCounted,
     LeadershipChanged,
 )
-_STOPPED = localized("Not followed", "추적 중단")
-_TOO_MANY = localized(
-    "So much has happened since that Orrery no longer follows this story.",
-    "그 뒤로 많은 일이 일어나 Orrery가 이 이야기를 더 따라가지 않습니다.",
-)
-_FAILED = localized(
-    "Orrery cannot tell the rest of this story. The cluster keeps running.",
-    "Orrery가 이 이야기의 나머지를 설명하지 못합니다. 클러스터는 계속 실행됩니다.",
-)
+_STOPPED = localized("Not followed")
+_TOO_MANY = localized("So much has happened since that Orrery no longer follows this story.")
+_FAILED = localized("Orrery cannot tell the rest of this story. The cluster keeps running.")
 
 
 @dataclass(slots=True)
@@ -205,7 +199,7 @@ class Stories:
         for write in command.writes:
             for each in [each for each in self._tellings if each.command is not command]:
                 if each.teller.story.state != "done" and each.teller.is_about(uid_of(write.stored.document)):
-                    self._stop(each, kinds.changed_again(write), localized("Changed again", "다시 변경"))
+                    self._stop(each, kinds.changed_again(write), localized("Changed again"))
 
     # -- looking
 

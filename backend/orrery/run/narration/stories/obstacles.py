@@ -28,7 +28,7 @@ OTHER = "other"  # and of one that has no short words here
 OWN, RETRY = "own", "retry"  # their causes are whole statements about the workload
 STALLS = ("api", SCHEDULER, CONTROLLERS)  # and those of the control plane
 LONGEST_CAUSE = 105
-NO_API = localized("the API server is not answering", "API 서버가 응답하지 않습니다")
+NO_API = localized("the API server is not answering")
 NO_CONTROLLERS = NONE_WORKS[CONTROLLERS]
 
 
@@ -83,12 +83,9 @@ def _of_reason(root: ChainLink) -> tuple[str, str] | None:
         return "fault", root.causes
     match root.reason:
         case CreationRefused(_, message) if "quota" in message:
-            return "quota", localized(
-                "the namespace's ResourceQuota refuses further Pods",
-                "네임스페이스의 ResourceQuota가 새 Pod를 거부합니다",
-            )
+            return "quota", localized("the namespace's ResourceQuota refuses further Pods")
         case CreationRefused():
-            return "refused", localized("the API server refuses its Pods", "API 서버가 Pod 생성을 거부합니다")
+            return "refused", localized("the API server refuses its Pods")
     return None
 
 
@@ -100,21 +97,17 @@ def _of_workload(link: ChainLink) -> tuple[str, str] | None:
         case JobFailed("BackoffLimitExceeded", _, limit):
             return OWN, localized(
                 "the Job has failed for good: its Pods kept failing, and backoffLimit={limit} allows no more retries",
-                "Pod가 계속 실패했고 backoffLimit={limit}에 따라 더 재시도하지 않으므로 Job이 실패했습니다",
                 limit=limit,
             )
         case JobFailed(why):
-            return OWN, localized("the Job has failed for good ({why})", "Job이 실패했습니다({why})", why=short(why))
+            return OWN, localized("the Job has failed for good ({why})", why=short(why))
         case JobBackOff():
             return RETRY, localized(
                 "a Pod of the Job has failed, so its controller waits a while and then creates another",
-                "Job의 Pod가 실패해, 컨트롤러가 잠시 기다린 뒤 새 Pod를 만듭니다",
             )
         case PodInTurn(pod, True):
             return "outdated", localized(
-                "{pod} is not ready on the old template, and is replaced only if you delete it",
-                "이전 템플릿의 {pod}(이/가) 준비되지 않았고, 직접 삭제해야만 교체됩니다",
-                pod=short(pod),
+                "{pod} is not ready on the old template, and is replaced only if you delete it", pod=short(pod),
             )
     return None
 
@@ -127,11 +120,7 @@ def _of_pod(chain: list[ChainLink], pod: Object | None, refusals: Mapping[str, s
             return "unschedulable", refusals[uid_of(pod)]
         scheduler = dig(pod, "spec", "schedulerName", default="default-scheduler")
         if not node_name_of(pod) and not is_refused and scheduler != "default-scheduler":
-            return OTHER, localized(
-                "it asks for the scheduler {name}, which has not placed it",
-                "지정된 스케줄러 {name}(이/가) 이 Pod를 배치하지 않았습니다",
-                name=short(scheduler),
-            )
+            return OTHER, localized("it asks for the scheduler {name}, which has not placed it", name=short(scheduler))
         if found := next(filter(None, (_of_container(pod, each) for each in statuses(pod))), None):
             return found
     own = [each for each in chain if each.about is pod or each is root]
@@ -141,34 +130,16 @@ def _of_pod(chain: list[ChainLink], pod: Object | None, refusals: Mapping[str, s
     if brief or pod is None:
         return OTHER, brief or root.text
     if dig(pod, "status", "phase") == "Running" and not is_deleting(pod):
-        return "not-ready", localized(
-            "{pod} is running, but does not become ready",
-            "{pod}(이/가) 실행 중이지만 준비 상태가 되지 않습니다",
-            pod=called(pod),
-        )
-    return OTHER, localized(
-        "{pod} stays in the state {status}",
-        "{pod}(이/가) {status} 상태에 머물러 있습니다",
-        pod=called(pod), status=short(pod_status(pod)),
-    )
+        return "not-ready", localized("{pod} is running, but does not become ready", pod=called(pod))
+    return OTHER, localized("{pod} stays in the state {status}", pod=called(pod), status=short(pod_status(pod)))
 
 
 def _of_container(pod: Object, status: Object) -> tuple[str, str] | None:
     if dig(status, "state", "waiting", "reason") in PULL_FAILURES:
-        return "image", localized(
-            "the image {image} cannot be pulled",
-            "{image} 이미지를 받을 수 없습니다",
-            image=image_name(status.get("image", "")),
-        )
+        return "image", localized("the image {image} cannot be pulled", image=image_name(status.get("image", "")))
     end = dig(status, "state", "terminated") or dig(status, "lastState", "terminated")
     if not end or dig(status, "state", "running") or pod_is_terminal(pod) or not status.get("restartCount"):
         return None
     if end.get("reason") == "OOMKilled":
-        return CRASHES, localized(
-            "{pod} keeps running out of memory", "{pod}(이/가) 메모리 부족으로 계속 종료됩니다", pod=called(pod)
-        )
-    return CRASHES, localized(
-        "{pod} keeps exiting with code {code}",
-        "{pod}(이/가) 종료 코드 {code}(으로/로) 계속 종료됩니다",
-        pod=called(pod), code=end.get("exitCode", 0),
-    )
+        return CRASHES, localized("{pod} keeps running out of memory", pod=called(pod))
+    return CRASHES, localized("{pod} keeps exiting with code {code}", pod=called(pod), code=end.get("exitCode", 0))

@@ -63,26 +63,21 @@ class CommandTeller(Storyteller):
         first = self.writes[0]
         name = f"{first.kind} {called(first.stored.document) if first.kind == 'Pod' else short(first.stored.name)}"
         more = len({each.stored.id for each in self.command.writes}) - 1
-        return localized("{name} and {more} more", "{name} 외 {more}개", name=name, more=more) if more else name
+        return localized("{name} and {more} more", name=name, more=more) if more else name
 
     def conclude_ready(self, title: str = DONE, background: str = "", remark: str = "") -> None:
         """Ends the story by counting the Pods that are ready."""
         ready = [pod for each in self.workloads for pod in each.ready]
         sentence = (
-            localized(
-                "{name} now has {pods} ready, on {nodes}. That took {time}.",
-                "{time} 만에 {name}의 {pods}가 {nodes}에서 준비되었습니다.",
-            )
+            localized("{name} now has {pods} ready, on {nodes}. That took {time}.")
             if len(self.workloads) == 1
-            else localized(
-                "{name} now have {pods} ready. That took {time}.", "{time} 만에 {name}의 {pods}가 준비되었습니다."
-            )
+            else localized("{name} now have {pods} ready. That took {time}.")
         )
         parts = {"name": names(each.name for each in self.workloads), "pods": has_pods(len(ready)), "time": self.took}
         if not ready:
             document = self.workloads[0].document
             background = answer_of(chain_of(self.sources.inquire(), document)) if document is not None else ""
-            sentence = localized("{name} has no running Pods.", "{name}에는 실행 중인 Pod가 없습니다.")
+            sentence = localized("{name} has no running Pods.")
         filled = sentence.filled(parts | {"nodes": _places(nodes_of(ready))})
         self.conclude(title, both(both(filled, self.recovery()), remark), background)
 
@@ -104,5 +99,5 @@ class InjectionTeller(Storyteller):
 
 def _places(nodes: list[str]) -> str:
     return (
-        names(nodes) if 0 < len(nodes) <= MOST_NAMES else localized("{count} nodes", "노드 {count}개", count=len(nodes))
+        names(nodes) if 0 < len(nodes) <= MOST_NAMES else localized("{count} nodes", count=len(nodes))
     )

@@ -18,42 +18,23 @@ from orrery.scheduler.reporting.why import deciding_scores
 REFUSALS_KEPT = 500
 MOST_COMPARED = 20  # nodes whose bars a class could compare
 _FILTERING = ("asks", "filter", "fits", "refused")
-_FILTER = localized("Filter", "필터")
+_FILTER = localized("Filter")
 _ON_FILTERS = localized(
     "Filters compare what the Pod requests with the room left by other Pods' requests, not with actual use.",
-    "필터는 이 Pod의 요청량을 노드에서 다른 Pod의 요청량을 빼고 남은 양과 비교합니다. 실제 사용량은 보지 않습니다.",
 )
-_ON_SCORES = localized(
-    "Several plugins score each node that passed the filters, and the highest sum wins.",
-    "필터를 통과한 노드마다 여러 플러그인이 점수를 매기고, 합계가 가장 높은 노드가 선택됩니다.",
-)
+_ON_SCORES = localized("Several plugins score each node that passed the filters, and the highest sum wins.")
 _MOST_ROOM = localized(
     "{node} scores highest: by the scheduler's count, which differs from the bars, it would have most room left.",
-    "{node}의 점수가 가장 높습니다. 막대와 달리, 스케줄러의 계산으로는 여유가 가장 많이 남습니다.",
 )
-_ON_ROOM = localized(
-    "It counts the new Pod too, and 0.1 CPU and 200 MiB for each container without requests.",
-    "새 Pod도 포함하고, 요청량이 없는 컨테이너는 CPU 0.1개와 메모리 200 MiB로 계산합니다.",
-)
+_ON_ROOM = localized("It counts the new Pod too, and 0.1 CPU and 200 MiB for each container without requests.")
 _LEADS = {
-    "NodeResourcesFit": localized(
-        "the smallest share of its CPU and memory is requested", "CPU와 메모리의 요청 비율이 가장 낮기 때문입니다"
-    ),
-    "NodeResourcesBalancedAllocation": localized(
-        "its CPU and memory stay best balanced with this Pod",
-        "이 Pod를 받아도 CPU와 메모리의 균형이 가장 좋기 때문입니다",
-    ),
-    "ImageLocality": localized("it already has the image", "이미지를 이미 갖고 있기 때문입니다"),
-    "PodTopologySpread": localized(
-        "it spreads the replicas most evenly", "레플리카가 가장 고르게 퍼지는 곳이기 때문입니다"
-    ),
-    "NodeAffinity": localized("the Pod prefers its labels", "Pod가 선호하는 레이블을 갖고 있기 때문입니다"),
-    "InterPodAffinity": localized(
-        "the Pod prefers the neighbours there", "Pod가 선호하는 이웃 조건에 가장 잘 맞기 때문입니다"
-    ),
-    "TaintToleration": localized(
-        "other nodes have taints that the Pod avoids", "다른 노드에는 Pod가 피하려는 테인트가 있기 때문입니다"
-    ),
+    "NodeResourcesFit": localized("the smallest share of its CPU and memory is requested"),
+    "NodeResourcesBalancedAllocation": localized("its CPU and memory stay best balanced with this Pod"),
+    "ImageLocality": localized("it already has the image"),
+    "PodTopologySpread": localized("it spreads the replicas most evenly"),
+    "NodeAffinity": localized("the Pod prefers its labels"),
+    "InterPodAffinity": localized("the Pod prefers the neighbours there"),
+    "TaintToleration": localized("other nodes have taints that the Pod avoids"),
 }
 
 
@@ -90,9 +71,7 @@ class PlacementSteps:
         if is_first and self._story.state == "running":
             background = _ON_FILTERS if "Insufficient" in event.message else ""
             sentence = localized(
-                "The scheduler looks for a node for {pod}, but {cause}.",
-                "스케줄러가 {pod}의 노드를 찾지만 {cause}.",
-                pod=short(pod_name(event.pod)), cause=cause,
+                "The scheduler looks for a node for {pod}, but {cause}.", pod=short(pod_name(event.pod)), cause=cause,
             )
             self._tell(
                 StepText("filter", _FILTER, sentence, background, "wait", [f"pod:{event.uid}"]), event, _FILTERING
@@ -116,22 +95,12 @@ class PlacementSteps:
         requests = dict(event.requests)
         amounts = {
             "Insufficient cpu": f"{milli(requests.get('cpu', '0')) / 1000:g} CPU",
-            "Insufficient memory": localized(
-                "{amount} of memory", "메모리 {amount}", amount=requests.get("memory", "")
-            ),
+            "Insufficient memory": localized("{amount} of memory", amount=requests.get("memory", "")),
         }
         for reason, amount in amounts.items():
             if reasons.count(reason) == len(refused):
-                return localized(
-                    "no worker has the requested {amount} left",
-                    "요청한 {amount}만큼 여유가 있는 워커가 없습니다",
-                    amount=amount,
-                )
-        return localized(
-            "no worker will take the Pod ({reasons})",
-            "Pod를 받아 줄 워커가 없습니다({reasons})",
-            reasons=_reasons(refused),
-        )
+                return localized("no worker has the requested {amount} left", amount=amount)
+        return localized("no worker will take the Pod ({reasons})", reasons=_reasons(refused))
 
     def _filter(self, event: SchedulingDecision) -> StepText:
         refused = self._refused_workers(event)
@@ -139,28 +108,20 @@ class PlacementSteps:
         if event.feasible == 1:
             sentence = localized(
                 "The scheduler sees a Pod without a node. Only {node} can take it, so no scores are needed.",
-                "스케줄러가 노드 없는 Pod를 발견합니다. {node}만 받을 수 있어 점수는 매기지 않습니다.",
                 node=short(event.selected or ""),
             )
         elif not refused and event.evaluated == event.all_nodes:
             sentence = localized(
-                "The scheduler sees a Pod without a node. All {count} workers have room for it.",
-                "스케줄러가 노드 없는 Pod를 발견합니다. 워커 {count}개 모두 자리가 있습니다.",
-                count=event.feasible,
+                "The scheduler sees a Pod without a node. All {count} workers have room for it.", count=event.feasible,
             )
         else:
             sentence = localized(
                 "The scheduler sees a Pod without a node, and finds {count} nodes that can take it.",
-                "스케줄러가 노드 없는 Pod를 발견하고, 받을 수 있는 노드 {count}개를 찾습니다.",
                 count=event.feasible,
             )
         if refused:
             sentence = fitting(
-                localized(
-                    "{found} Ruled out: {reasons}.",
-                    "{found} 제외 사유: {reasons}.",
-                    found=sentence, reasons=_reasons(refused),
-                ),
+                localized("{found} Ruled out: {reasons}.", found=sentence, reasons=_reasons(refused)),
                 sentence,
             )
         return StepText("filter", _FILTER, sentence, _ON_FILTERS, about=[f"pod:{event.uid}"])
@@ -192,13 +153,11 @@ def _score(sources: StorySources, event: SchedulingDecision, node: str) -> StepT
     if event.is_restored:
         sentence = localized(
             "The Pod goes to {node}, as it did in the stored run. This decision was restored, not made by the scores.",
-            "Pod는 저장된 실행에서처럼 {node}에 배치됩니다. 점수로 정한 것이 아니라 복원한 결정입니다.",
             node=short(node),
         )
     elif event.ties > 1:
         sentence = localized(
             "{count} workers tie for the highest score, so the scheduler picks one at random: {node}.",
-            "워커 {count}개가 최고 점수로 동점이어서 스케줄러가 무작위로 {node}(을/를) 고릅니다.",
             count=event.ties, node=short(node),
         )
     elif plugins == ["NodeResourcesFit"] and _requested_share(sources, node) > min(
@@ -206,17 +165,12 @@ def _score(sources: StorySources, event: SchedulingDecision, node: str) -> StepT
     ):
         sentence, background = _MOST_ROOM.filled({"node": short(node)}), _ON_ROOM
     elif len(plugins) == 1 and plugins[0] in _LEADS:
-        sentence = localized(
-            "{node} scores highest, because {lead}.",
-            "{node}의 점수가 가장 높습니다. {lead}.",
-            node=short(node), lead=_LEADS[plugins[0]],
-        )
+        sentence = localized("{node} scores highest, because {lead}.", node=short(node), lead=_LEADS[plugins[0]])
     else:
         sentence = localized(
             "{node} has the highest total score. What decides: {scores}.",
-            "{node}의 합계 점수가 가장 높습니다. 결정적인 항목: {scores}.",
             node=short(node), scores=[scorer_words(each, 0)[0] for each in plugins[:3]],
         )
     return StepText(
-        "score", localized("Score", "점수"), sentence, background, about=[f"host:{node}", f"pod:{event.uid}"]
+        "score", localized("Score"), sentence, background, about=[f"host:{node}", f"pod:{event.uid}"]
     )

@@ -11,34 +11,27 @@ from orrery.scheduler.events import SchedulingDecision
 
 def preempting(event: SchedulingDecision, preemption: Preemption) -> StepText:
     victims, pod, node = preemption.victims, short(pod_name(event.pod)), short(preemption.node)
-    form = localized(
-        "{pod} has a higher priority, so the scheduler evicts {victims} from {node} to make room.",
-        "{pod}의 우선순위가 더 높아, 스케줄러가 {node}에서 {victims}(을/를) 축출해 자리를 만듭니다.",
-    )
+    form = localized("{pod} has a higher priority, so the scheduler evicts {victims} from {node} to make room.")
     choices = (names(pod_name(each.pod) for each in victims), has_pods(len(victims)))
     background = localized(
         "Its priority is {own}, against at most {theirs}. It waits until the evicted Pods have shut down.",
-        "이 Pod의 우선순위는 {own}, 축출되는 Pod는 최대 {theirs}입니다. 축출된 Pod가 종료될 때까지 기다립니다.",
         own=event.priority, theirs=max(each.priority for each in victims),
     )
     sentence = fitting(*(form.filled({"pod": pod, "victims": each, "node": node}) for each in choices))
     about = [f"pod:{event.uid}", f"host:{preemption.node}", *(f"pod:{each.uid}" for each in victims)]
-    return StepText("preempt", localized("Preemption", "선점"), sentence, background, "wait", about)
+    return StepText("preempt", localized("Preemption"), sentence, background, "wait", about)
 
 
 def left_pending(count: int) -> str:
-    return localized(
-        "The preemption leaves {pods} Pending.", "선점으로 {pods}가 Pending으로 남습니다.", pods=has_pods(count)
-    )
+    return localized("The preemption leaves {pods} Pending.", pods=has_pods(count))
 
 
 def room_made(event: SchedulingDecision) -> StepText:
     sentence = localized(
         "Now there is room, so the scheduler assigns {pod} to {node}.",
-        "이제 자리가 생겨 스케줄러가 {pod}(을/를) {node}에 배정합니다.",
         pod=short(pod_name(event.pod)), node=short(event.selected or ""),
     )
     return StepText(
-        "bind", localized("Room made", "자리 확보"), sentence, about=[f"pod:{event.uid}", f"host:{event.selected}"],
+        "bind", localized("Room made"), sentence, about=[f"pod:{event.uid}", f"host:{event.selected}"],
         by=BY_SCHEDULER,
     )

@@ -59,7 +59,7 @@ class StoryReactions:
         sentence = with_causes(said, ()) if actor is fact.actor else as_sentence(said)
         if fits(sentence):
             self._actors[fact.actor] = None
-            title = fact.actor if len(fact.actor) <= LONGEST_TITLE else localized("Reaction", "반응")
+            title = fact.actor if len(fact.actor) <= LONGEST_TITLE else localized("Reaction")
             about = [fact.subject] if fact.subject else []
             self._teller.story.tell(StepText(fact.actor, title, sentence, fact.setting, about=about, by=_roles(fact)))
 

@@ -22,14 +22,14 @@ class SetResizing:
         new, new_now = before.get(uid, 0), self._sizes.get(uid, 0)
         old, old_now = sum(before.values()) - new, sum(self._sizes.values()) - new_now
         if new_now > new:
-            does = localized("adds {count} new", "새 Pod +{count}", count=new_now - new)
+            does = localized("adds {count} new", count=new_now - new)
         elif old_now < old:
-            does = localized("removes {count} old", "이전 Pod -{count}", count=old - old_now)
+            does = localized("removes {count} old", count=old - old_now)
         else:
             return self._latest
         self._latest = decided(
-            controller_name("deployment"), localized("{count} new", "새 Pod {count}개", count=workload.wanted),
-            localized("{new} new, {old} old", "새 {new}, 이전 {old}", new=new, old=old), does,
+            controller_name("deployment"), localized("{count} new", count=workload.wanted),
+            localized("{new} new, {old} old", new=new, old=old), does,
         )
         return self._latest
 

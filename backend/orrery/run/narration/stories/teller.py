@@ -38,8 +38,8 @@ RECOVERS_NS = 5 * SECOND
 INQUIRY_RESTS = 20  # finding an obstacle takes much longer than the rest of a look
 MOST_DOWNTIMES = 100
 OUTAGE = "outage"
-_OUTAGE = localized("Outage", "서비스 중단")
-_REQUESTS_SUCCEED = localized("Those requests no longer fail.", "그 요청은 이제 실패하지 않습니다.")
+_OUTAGE = localized("Outage")
+_REQUESTS_SUCCEED = localized("Those requests no longer fail.")
 
 
 class Storyteller:
@@ -85,21 +85,14 @@ class Storyteller:
             return as_sentence(obstacle.cause)
         if obstacle.key == CRASHES:
             return localized(
-                "{cause}, so the kubelet waits longer and longer before each restart.",
-                "{cause}. 그래서 kubelet이 재시작 전에 점점 더 오래 기다립니다.",
-                cause=obstacle.cause,
+                "{cause}, so the kubelet waits longer and longer before each restart.", cause=obstacle.cause,
             )
         if obstacle.key == "unschedulable" and obstacle.pod is not None:
             return localized(
                 "{pod} stays Pending until the cluster changes, because {cause}.",
-                "{cause}. 클러스터가 바뀔 때까지 {pod}(은/는) Pending으로 남습니다.",
                 pod=called(obstacle.pod), cause=obstacle.cause,
             )
-        return localized(
-            "{name} is stuck, because {cause}.",
-            "{name}(이/가) 더 진행하지 못합니다. {cause}.",
-            name=workload.name, cause=obstacle.cause,
-        )
+        return localized("{name} is stuck, because {cause}.", name=workload.name, cause=obstacle.cause)
 
     # -- looking
 
@@ -192,11 +185,7 @@ class Storyteller:
         harm = self._harm_of([each for each in known.values() if each.service not in down])
         if harm is None or not harm.is_outage or harm.span_ns is None:
             return ""
-        return localized(
-            "{name} came back after {time}.",
-            "{name}(이/가) {time} 만에 복구되었습니다.",
-            name=harm.subject, time=duration(harm.span_ns),
-        )
+        return localized("{name} came back after {time}.", name=harm.subject, time=duration(harm.span_ns))
 
     def has_recovered(self) -> bool:
         """Whether the outages that were there before the story are over, or have had their time to end."""
@@ -233,10 +222,8 @@ class Storyteller:
             self._seen = (identity, self.sources.now_ns)
         if obstacle is None:
             if self._blocks == self.story.latest_key != CRASHES and self.sources.now_ns - self._seen[1] >= CONFIRMS_NS:
-                sentence = localized(
-                    "{name} is no longer held up.", "{name}(이/가) 다시 진행됩니다.", name=workload.name
-                )
-                self.story.tell(StepText("goes-on", localized("Going on", "진행"), sentence, about=[workload.address]))
+                sentence = localized("{name} is no longer held up.", name=workload.name)
+                self.story.tell(StepText("goes-on", localized("Going on"), sentence, about=[workload.address]))
             return
         about = [*pod_addresses([obstacle.pod] if obstacle.pod else ()), workload.address]
         is_retry = self.story.latest_key == CRASHES and obstacle.pod is not None and obstacle.key != "unschedulable"
@@ -253,11 +240,7 @@ class Storyteller:
             and self.story.state == "running"
             and not self.story.has("slow")
         ):
-            waits = localized(
-                "{name} has to wait, because {cause}.",
-                "{cause}. 그래서 {name}(은/는) 기다려야 합니다.",
-                name=workload.name, cause=obstacle.cause,
-            )
+            waits = localized("{name} has to wait, because {cause}.", name=workload.name, cause=obstacle.cause)
             is_stall = obstacle.key in STALLS
             sentence = fitting(waits if is_stall else "", as_sentence(obstacle.cause), _still_short(workload))
             self.story.tell(StepText("slow", WAITING, sentence, obstacle.background, "wait", about))
@@ -283,11 +266,7 @@ class Storyteller:
         """Ends the story if somebody has deleted all of its workloads, and returns whether they have."""
         if not self.workloads or not all(each.is_gone for each in self.workloads):
             return False
-        sentence = localized(
-            "{name} has been deleted in the meantime.",
-            "그사이 {name}(이/가) 삭제되었습니다.",
-            name=self.workloads[0].name,
-        )
+        sentence = localized("{name} has been deleted in the meantime.", name=self.workloads[0].name)
         self.story.end(StepText("result", DELETED, sentence))
         return True
 
@@ -303,6 +282,5 @@ def harm_sentence(harm: Harm) -> str:
 def _still_short(workload: FollowedWorkload) -> str:
     return localized(
         "{name} has {ready} of {wanted} Pods ready, and is still waiting for the rest.",
-        "{name}의 Pod {wanted}개 중 {ready}개가 준비되었고, 나머지는 아직 기다리는 중입니다.",
         name=workload.name, ready=len(workload.ready), wanted=workload.wanted,
     )

@@ -67,4 +67,4 @@ def duration(span_ns: int) -> str:
         return SECONDS.filled({"count": seconds})
     if not seconds:
         return MINUTES.filled({"count": minutes})
-    return localized("{minutes} min {seconds} s", "{minutes}분 {seconds}초", minutes=minutes, seconds=seconds)
+    return localized("{minutes} min {seconds} s", minutes=minutes, seconds=seconds)

@@ -20,13 +20,13 @@ PHRASED: tuple[type[Reason], ...] = (
 )
 LONGEST_NAME = 12
 AUTOSCALER = controller_name("horizontal-pod-autoscaler")
-WAITS = localized("waits", "기다림")
-NOTHING = localized("nothing", "변경 없음")
-READY_NODE = localized("a Ready node", "Ready 노드")
-HEARTBEATS = localized("heartbeats", "하트비트")
-_NO_HEARTBEAT = localized("silence", "오지 않음")
-_OLD_POD_GONE = localized("old Pod gone", "이전 Pod 종료")
-_NEW_PODS = localized("new Pods", "새 Pod")
+WAITS = localized("waits")
+NOTHING = localized("nothing")
+READY_NODE = localized("a Ready node")
+HEARTBEATS = localized("heartbeats")
+_NO_HEARTBEAT = localized("silence")
+_OLD_POD_GONE = localized("old Pod gone")
+_NEW_PODS = localized("new Pods")
 
 
 def decided(controller: str, wants: str, sees: str, does: str) -> Reconciliation:
@@ -37,12 +37,12 @@ def decided(controller: str, wants: str, sees: str, does: str) -> Reconciliation
 
 def counted(kind: str, wanted: int, found: int, changed: int) -> Reconciliation:
     """Returns the decision of a controller that has too few or too many Pods."""
-    does = localized("creates {count}", "{count}개 생성", count=changed) if found < wanted else deletes(changed)
+    does = localized("creates {count}", count=changed) if found < wanted else deletes(changed)
     return decided(controller_name(kind.lower()), has_pods(wanted), has_pods(found), does)
 
 
 def deletes(count: int) -> str:
-    return localized("deletes {count}", "{count}개 삭제", count=count)
+    return localized("deletes {count}", count=count)
 
 
 def heartbeat_missed(does: str) -> Reconciliation:
@@ -51,18 +51,18 @@ def heartbeat_missed(does: str) -> Reconciliation:
 
 def waits_for(seconds: int) -> str:
     if seconds >= 120 and seconds % 60 == 0:
-        return localized("waits {count} min", "{count}분 대기", count=seconds // 60)
-    return localized("waits {count} s", "{count}초 대기", count=seconds)
+        return localized("waits {count} min", count=seconds // 60)
+    return localized("waits {count} s", count=seconds)
 
 
 def ready_too_briefly(seconds: int) -> Reconciliation:
     """Returns the decision of a Deployment controller whose new Pod has not been ready for minReadySeconds."""
-    wants = localized("ready for {count} s", "{count}초간 Ready", count=seconds)
-    return decided(controller_name("deployment"), wants, localized("just ready", "방금 Ready"), WAITS)
+    wants = localized("ready for {count} s", count=seconds)
+    return decided(controller_name("deployment"), wants, localized("just ready"), WAITS)
 
 
 def scales_to(count: int) -> str:
-    return localized("scales to {count}", "{count}개로 조정", count=count)
+    return localized("scales to {count}", count=count)
 
 
 def measured(reading: autoscaling.MetricReading, does: str) -> Reconciliation:
@@ -80,26 +80,26 @@ def reconciliation_of(kind: str, reason: Reason) -> Reconciliation | None:
 
 
 def _ready(count: int) -> str:
-    return localized("{count} ready", "{count}개 준비", count=count)
+    return localized("{count} ready", count=count)
 
 
 def _of_workload(reason: Reason) -> tuple[str, str, str] | None:
     match reason:
         case workloads.RolloutHeld(_, new, available, old):
             return (
-                localized("{count} new ready", "새 Pod {count}개", count=new), _ready(available),
-                localized("keeps {count} old", "이전 {count}개 유지", count=old),
+                localized("{count} new ready", count=new), _ready(available),
+                localized("keeps {count} old", count=old),
             )
         case workloads.OldPodsAwaited():
-            return localized("no old Pod", "이전 Pod 0개"), localized("some left", "아직 남음"), WAITS
+            return localized("no old Pod"), localized("some left"), WAITS
         case workloads.RolloutPaused():
             return _NEW_PODS, "paused", NOTHING
         case workloads.CreationRefused(child):
-            return cut(child, LONGEST_NAME), localized("a refusal", "생성 거부"), localized("retries", "재시도")
+            return cut(child, LONGEST_NAME), localized("a refusal"), localized("retries")
         case workloads.PodEndAwaited():
             return _OLD_POD_GONE, "Terminating", WAITS
         case workloads.PodInTurn():
-            return localized("Pods in order", "순서대로 준비"), localized("1 not ready", "1개 미준비"), WAITS
+            return localized("Pods in order"), localized("1 not ready"), WAITS
     return None
 
 
@@ -108,12 +108,12 @@ def _of_node(reason: Reason) -> Reconciliation | None:
         case nodes.EvictionAwaited(_, taint, seconds):
             return _tainted(taint, waits_for(seconds))
         case nodes.TaintTolerated(_, taint):
-            return _tainted(taint, localized("never evicts", "축출 안 함"))
+            return _tainted(taint, localized("never evicts"))
         case nodes.EvictionsStopped(_, not_ready, count):
             return decided(
-                NODE_CONTROLLER, localized("Ready nodes", "Ready 노드"),
-                localized("{lost} of {count} lost", "{count}개 중 {lost}개 장애", lost=not_ready, count=count),
-                localized("evicts none", "축출 중단"),
+                NODE_CONTROLLER, localized("Ready nodes"),
+                localized("{lost} of {count} lost", lost=not_ready, count=count),
+                localized("evicts none"),
             )
     return None
 
@@ -121,22 +121,22 @@ def _of_node(reason: Reason) -> Reconciliation | None:
 def _tainted(taint: str, does: str) -> Reconciliation:
     if "unreachable" in taint or "not-ready" in taint:
         return decided(TAINT_EVICTION, READY_NODE, "NotReady", does)
-    return decided(TAINT_EVICTION, localized("no taint", "테인트 없음"), "NoExecute", does)
+    return decided(TAINT_EVICTION, localized("no taint"), "NoExecute", does)
 
 
 def _of_autoscaler(reason: Reason) -> Reconciliation | None:
     match reason:
         case autoscaling.MetricsFollowed(reading):
-            keeps = localized("keeps {count}", "{count}개 유지", count=reading.replicas)
+            keeps = localized("keeps {count}", count=reading.replicas)
             return measured(reading, keeps if reading.replicas == reading.pods else scales_to(reading.replicas))
         case autoscaling.ReplicasLimited(autoscaling.MetricReading() as reading, setting, count):
-            at_most = localized("stops at max {count}", "최대 {count}개 유지", count=count)
-            at_least = localized("keeps min {count}", "최소 {count}개 유지", count=count)
+            at_most = localized("stops at max {count}", count=count)
+            at_least = localized("keeps min {count}", count=count)
             return measured(reading, at_most if setting.startswith("max") else at_least)
         case autoscaling.ScalingSlowed(reading, count) | autoscaling.ReplicasStabilized(reading, count):
-            return measured(reading, localized("{count} for now", "당분간 {count}개", count=count))
+            return measured(reading, localized("{count} for now", count=count))
         case autoscaling.MetricsMissing():
-            return decided(AUTOSCALER, localized("metrics", "측정값"), localized("no metrics", "측정값 없음"), NOTHING)
+            return decided(AUTOSCALER, localized("metrics"), localized("no metrics"), NOTHING)
     return None
 
 
@@ -144,12 +144,12 @@ def _of_budget_or_volume(reason: Reason) -> Reconciliation | None:
     match reason:
         case workloads.BudgetCounted(_, healthy, needed, allowed):
             does = (
-                localized("lets {count} go", "{count}개 축출 허용", count=allowed)
+                localized("lets {count} go", count=allowed)
                 if allowed
-                else localized("lets none go", "축출 불허")
+                else localized("lets none go")
             )
             return decided(controller_name("disruption"), _ready(needed), _ready(healthy), does)
         case storage.VolumeHeld(_, node):
-            held = localized("on {node}", "{node}에 연결", node=cut(node, LONGEST_NAME))
-            return decided(controller_name("attachdetach"), localized("a free volume", "빈 볼륨"), held, WAITS)
+            held = localized("on {node}", node=cut(node, LONGEST_NAME))
+            return decided(controller_name("attachdetach"), localized("a free volume"), held, WAITS)
     return None

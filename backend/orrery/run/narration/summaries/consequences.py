@@ -210,9 +210,9 @@ class Consequences:
             )
         first = harm.texts if harm is not None else (_harmless(crash),) if crash and not crash.is_back else ()
         if crash is None and harm is None:
-            first = (localized("No Service has gone down this time.", "이번 시도에서는 중단된 Service가 없습니다."),)
+            first = (localized("No Service has gone down this time."),)
         if crash is not None and harm is not None and not harm.is_outage:
-            first = (localized("No Service went down.", "중단된 Service는 없습니다."), *first)
+            first = (localized("No Service went down."), *first)
         return ConsequenceRecord(
             began_ns=incident.began_ns, hosts=tuple(incident.hosts),
             text=words(*first, stuck or (_return(crash, self._objects) if crash is not None and crash.is_back else "")),
@@ -241,24 +241,17 @@ class Consequences:
         for pod in crash.pods.values():
             owner = controller_of(pod.document)
             if owner is None:
-                yield localized(
-                    "Nothing replaces {pod}: it has no controller.",
-                    "{pod}(은/는) 컨트롤러가 없어 다시 만들어지지 않습니다.",
-                    pod=pod.name,
-                )
+                yield localized("Nothing replaces {pod}: it has no controller.", pod=pod.name)
             elif owner["kind"] == "StatefulSet" and is_deleting(pod.document):
                 yield localized(
                     "The StatefulSet will not replace {pod} until {host} is back or its Node is deleted.",
-                    "{host}(이/가) 돌아오거나 그 노드를 삭제하기 전에는 StatefulSet이 {pod}(을/를) 대체하지 않습니다.",
                     pod=pod.name, host=node_name_of(pod.document),
                 )
         is_told = harm is not None and any(each.kind == "unschedulable" for each in harm.causes)
         for pod in self._objects.all_of(PODS) if crash.evicted and not is_told else ():
             is_refused = (find_condition(pod.document, "PodScheduled") or {}).get("status") == "False"
             if is_refused and group_of(pod) in crash.groups:
-                yield localized(
-                    "The new Pod {pod} does not fit on any node.", "새 Pod {pod}에 맞는 노드가 없습니다.", pod=pod.name
-                )
+                yield localized("The new Pod {pod} does not fit on any node.", pod=pod.name)
 
 
 def _told(downtimes: list[Downtime], began_ns: int) -> list[Downtime]:
@@ -286,21 +279,16 @@ def _harmless(crash: _Crash) -> str:
     if not crash.count:
         return localized(
             "No Service went down: {host} was only running node-specific Pods, such as DaemonSet Pods.",
-            "중단된 Service는 없습니다. {host}에는 DaemonSet의 Pod처럼 노드에 속한 Pod만 있었습니다.", host=crash.host,
+            host=crash.host,
         )
     if crash.waits:
         return localized(
-            "No Service went down. The Pods on {host} are dead but have not been evicted yet.",
-            "중단된 Service는 없습니다. {host}의 Pod는 멈췄지만 아직 축출되지 않았습니다.", host=crash.host,
+            "No Service went down. The Pods on {host} are dead but have not been evicted yet.", host=crash.host,
         )
     if not crash.is_given_up:
-        return localized(
-            "No Service went down. The Pods on {host} were deleted.",
-            "중단된 Service는 없었습니다. {host}의 Pod는 삭제되었습니다.", host=crash.host,
-        )
+        return localized("No Service went down. The Pods on {host} were deleted.", host=crash.host)
     return localized(
         "No Service went down. The Pods on {host} were evicted after {time}.",
-        "중단된 Service는 없었습니다. {host}의 Pod는 {time} 뒤에 축출되었습니다.",
         host=crash.host, time=span_text(crash.evicted_ns - crash.time_ns),
     )
 
@@ -309,19 +297,9 @@ def _return(crash: _Crash, objects: Objects) -> str:
     nodes = (objects.get(NODES, "", name) for name in crash.nodes)
     may_be_evicted = any(node is None or no_execute_taints(node.document) for node in nodes)
     if not crash.count or (not crash.is_given_up and (may_be_evicted or crash.evicted)):
-        return localized("{host} is back.", "{host}(이/가) 돌아왔습니다.", host=crash.host)
+        return localized("{host} is back.", host=crash.host)
     if not crash.evicted:
-        return localized(
-            "{host} is back. Nothing was evicted, so the node keeps its Pods.",
-            "{host}(이/가) 축출 전에 돌아와 Pod가 그대로 남습니다.", host=crash.host,
-        )
+        return localized("{host} is back. Nothing was evicted, so the node keeps its Pods.", host=crash.host)
     if any(is_deleting(pod.document) for pod in crash.pods.values()):
-        return localized(
-            "{host} is back and is removing its evicted Pods.",
-            "{host}(이/가) 돌아와 축출된 Pod를 정리합니다.",
-            host=crash.host,
-        )
-    return localized(
-        "{host} is back and has removed its evicted Pods. Running Pods do not move back.",
-        "{host}(이/가) 돌아와 축출된 Pod를 정리했습니다. 실행 중인 Pod는 되돌아오지 않습니다.", host=crash.host,
-    )
+        return localized("{host} is back and is removing its evicted Pods.", host=crash.host)
+    return localized("{host} is back and has removed its evicted Pods. Running Pods do not move back.", host=crash.host)

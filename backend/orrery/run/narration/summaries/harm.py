@@ -12,20 +12,17 @@ from orrery.run.diagnosis.services.downtime import BRIEF_NS, Downtime, unbroken_
 LEAST_ERRORS = 3  # failed requests without a known cause that are worth a sentence
 # By whether it still lasts, and whether its subject is plural.
 _OUTAGE = {
-    (True, False): localized("{subject} is down", "{subject}(이/가) 중단되었습니다"),
-    (True, True): localized("{subject} are down", "{subject}(이/가) 중단되었습니다"),
-    (False, False): localized("{subject} was down for {time}", "{subject}(이/가) {time} 동안 중단되었습니다"),
-    (False, True): localized("{subject} were down for {time}", "{subject}(이/가) {time} 동안 중단되었습니다"),
+    (True, False): localized("{subject} is down"),
+    (True, True): localized("{subject} are down"),
+    (False, False): localized("{subject} was down for {time}"),
+    (False, True): localized("{subject} were down for {time}"),
 }
 _FAILED = (
-    localized("{count} request to {name} has failed", "{name}(으로/로) 가는 요청 {count}건이 실패했습니다"),
-    localized("{count} requests to {name} have failed", "{name}(으로/로) 가는 요청 {count}건이 실패했습니다"),
+    localized("{count} request to {name} has failed"),
+    localized("{count} requests to {name} have failed"),
 )
-_ASSUMED = localized(
-    "This assumes that a Pod depends on every Service it refers to.",
-    "Pod가 설정에 적힌 Service를 필요로 한다고 가정했습니다.",
-)
-_UNKNOWN = localized("Orrery does not know why.", "Orrery는 그 원인을 알지 못합니다.")
+_ASSUMED = localized("This assumes that a Pod depends on every Service it refers to.")
+_UNKNOWN = localized("Orrery does not know why.")
 
 
 class Harm(NamedTuple):
@@ -68,16 +65,12 @@ def harm_of(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm | 
     hit, namespace = dict.fromkeys(each.service for each in told), told[0].service.partition("/")[0]
     neighbours = {key for key in services if key.startswith(f"{namespace}/")}
     is_whole = len(hit) > 1 and namespace != "default" and hit.keys() == neighbours
-    whole = localized("The {name} application", "{name} 애플리케이션", name=namespace)
+    whole = localized("The {name} application", name=namespace)
     subject = whole if is_whole else _names(worst.named, services)
     form = _OUTAGE[span_ns is None, len(worst.named) > 1 and not is_whole]
     harm = _harm(form.filled({"subject": subject, "time": span_text(span_ns or 0)}), told, span_ns)
     if span_ns is not None and (left := [each for each in downtimes if each.until_ns is None]):
-        still = localized(
-            "Some requests to {names} may still fail",
-            "{names}(으로/로) 가는 요청 일부가 아직 실패할 수 있습니다",
-            names=_roots(left, services),
-        )
+        still = localized("Some requests to {names} may still fail", names=_roots(left, services))
         harm = harm._replace(texts=(*harm.texts, with_causes(still, ())))
     return harm._replace(tone="bad" if span_ns is None else "wait", downtimes=(*worst.period,), subject=subject)
 
@@ -85,14 +78,10 @@ def harm_of(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm | 
 def _partial(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm:
     period, told, _, span_ns = _worst(downtimes)
     if span_ns is None:
-        title = localized(
-            "Some requests to {names} may fail", "{names}(으로/로) 가는 요청 일부가 실패할 수 있습니다",
-            names=_roots(told, services),
-        )
+        title = localized("Some requests to {names} may fail", names=_roots(told, services))
     else:
         title = localized(
             "Some requests to {names} may have failed over a period of {time}",
-            "{time} 동안 {names}(으로/로) 가는 요청 일부가 실패할 수 있었습니다",
             time=span_text(span_ns), names=_roots(told, services),
         )
     is_erring, failed = all(each.is_erring for each in told), Counter[str]()
@@ -160,7 +149,5 @@ def _names(keys: Sequence[str], services: Collection[str]) -> str:
     if len({key.partition("/")[0] for key in services if key.partition("/")[2] in names}) > 1:
         names = [*keys]
     if len(names) > MOST_NAMES:
-        return localized(
-            "{name} and {count} more Services", "{name} 외 Service {count}개", name=names[0], count=len(names) - 1
-        )
+        return localized("{name} and {count} more Services", name=names[0], count=len(names) - 1)
     return listed(names)

@@ -59,9 +59,7 @@ class WhyStories(Histories):
         chain = chain_of(self._inquiry, node)
         if chain[-1].outlook != "settled" or not faults:
             return with_remark(self._inquiry, node, chain)
-        text = localized(
-            "its status does not show that {did}", "{did}. 이 장애는 상태에 나타나지 않았습니다", did=_did(faults[-1])
-        )
+        text = localized("its status does not show that {did}", did=_did(faults[-1]))
         return [chain[0], ChainLink(text)]
 
     def _about_pod(self, uid: str) -> Story | None:
@@ -82,9 +80,7 @@ class WhyStories(Histories):
         version = past.at(ends[0].time_ns - 1) if past is not None and ends else None
         if past is None or version is None or controller_of(self._versions.document(past, version)) is not None:
             return []
-        text = localized(
-            "no controller owned it, so nothing replaces it", "소유한 컨트롤러가 없어 다시 만들어지지 않습니다"
-        )
+        text = localized("no controller owned it, so nothing replaces it")
         return [ChainLink(text, "settled")]
 
     def _about_object(self, address: str, resource: Resource, document: Object) -> Story:
@@ -123,13 +119,11 @@ class WhyStories(Histories):
         fact, causes = facts[-1], [*self._log.chain(facts[-1])]
         origin = next((each for each in causes if each.kind in ORIGINS), None)
         if fact.actor == names.API_SERVER and origin is not None:
-            asked = localized(
-                "it was deleted because {did}", "요청에 따라 삭제되었습니다. {did}", did=_did(origin)
-            )
+            asked = localized("it was deleted because {did}", did=_did(origin))
             return [ChainLink(asked, "settled")]
         told = _did(fact)
         if fact.reason is not None:
-            told = localized("{did}: {why}", "{did}. {why}", did=told, why=clause(fact.reason))
+            told = localized("{did}: {why}", did=told, why=clause(fact.reason))
         scaled = next((each.reason for each in causes if isinstance(each.reason, AutoscalerReason)), None)
         if scaled is not None:
             return [ChainLink(told, "settled"), ChainLink(clause(scaled), "settled")]
@@ -137,7 +131,7 @@ class WhyStories(Histories):
             return [ChainLink(told, "settled")]
         return [
             ChainLink(told, "settled"),
-            ChainLink(localized("it began when {did}", "그에 앞서 {did}", did=_did(origin)), "settled"),
+            ChainLink(localized("it began when {did}", did=_did(origin)), "settled"),
         ]
 
     def _outage(self, downtime: Downtime) -> list[ChainLink]:
@@ -160,13 +154,10 @@ def _answered(story: Story, chain: Sequence[ChainLink], judged: Sequence[ChainLi
 def _did(fact: CausalFact) -> str:
     """Returns a fact as a clause."""
     if fact.actor == names.YOU:
-        return localized("you {text}", "사용자가 {text}", text=fact.text)
+        return localized("you {text}", text=fact.text)
     return names.did(names.with_article(fact.actor), fact.text)
 
 
 def _unknown_end() -> ChainLink:
-    text = localized(
-        "the Pod does not exist at this instant, and Orrery has no record of why",
-        "이 시점에는 이 Pod가 없으며, 그 이유는 기록에 없습니다",
-    )
+    text = localized("the Pod does not exist at this instant, and Orrery has no record of why")
     return ChainLink(text, "unknown")

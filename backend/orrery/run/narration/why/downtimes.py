@@ -19,22 +19,22 @@ _COMING_BACK = ("created", "scheduled", "unschedulable", "blocked", "restarted",
 MOST_INPUTS = 4
 # By whether only some requests fail, and whether it lasts.
 _STATES = {
-    (False, True): localized("has been down for {time}", "{time}째 중단 상태입니다"),
-    (False, False): localized("was down for {time}", "{time} 동안 중단되었습니다"),
-    (True, True): localized("has been partly down for {time}", "{time}째 일부 중단 상태입니다"),
-    (True, False): localized("was partly down for {time}", "{time} 동안 일부 중단되었습니다"),
+    (False, True): localized("has been down for {time}"),
+    (False, False): localized("was down for {time}"),
+    (True, True): localized("has been partly down for {time}"),
+    (True, False): localized("was partly down for {time}"),
 }
 _WITH_CAUSES = (
-    localized("{text}: {causes}", "{text}. 원인: {causes}"),
-    localized("{text}. The cause has changed, and now {causes}", "{text}. 처음과 달라진 지금의 원인: {causes}"),
+    localized("{text}: {causes}"),
+    localized("{text}. The cause has changed, and now {causes}"),
 )
 _NEEDS = (
-    localized("depends on {other} and {failed}", "{other}(이/가) 필요해 {failed}"),
-    localized("presumably depends on {other} and {failed}", "{other}(이/가) 필요하다고 가정하면 {failed}"),
+    localized("depends on {other} and {failed}"),
+    localized("presumably depends on {other} and {failed}"),
 )
 _FAILED_ALONG = (
-    localized("failed along with it for {time}", "{time} 동안 함께 실패했습니다"),
-    localized("has been failing along with it for {time}", "{time}째 함께 실패하고 있습니다"),
+    localized("failed along with it for {time}"),
+    localized("has been failing along with it for {time}"),
 )
 
 
@@ -45,20 +45,14 @@ class DowntimeStories(RunAtInstant):
             return None
         name, time = _name(downtime.service), span_text(self._end_ns(downtime) - downtime.from_ns)
         if downtime.is_erring:
-            title = localized(
-                "{name}: requests failed for {time}", "{name}: {time} 동안 요청 실패", name=name, time=time
-            )
+            title = localized("{name}: requests failed for {time}", name=name, time=time)
             return story_of(title, [self._line_of(downtime)])
         if downtime.state == "partly":
-            title = localized(
-                "{name}: partly down for {time}", "{name}: {time} 동안 일부 중단", name=name, time=time
-            )
+            title = localized("{name}: partly down for {time}", name=name, time=time)
         elif downtime.is_starting:
-            title = localized(
-                "{name}: unavailable for the first {time}", "{name}: 처음 {time} 동안 준비 중", name=name, time=time
-            )
+            title = localized("{name}: unavailable for the first {time}", name=name, time=time)
         else:
-            title = localized("{name}: down for {time}", "{name}: {time} 동안 중단", name=name, time=time)
+            title = localized("{name}: down for {time}", name=name, time=time)
         return story_of(
             title,
             [
@@ -120,17 +114,13 @@ class DowntimeStories(RunAtInstant):
         lasts, time = downtime.until_ns != end_ns, span_text(end_ns - downtime.from_ns)
         causes = self._causes_of(downtime)
         if downtime.is_erring:
-            text: str = localized(
-                "had working Pods, but requests failed. See the Applications view for details",
-                "Pod는 동작했지만 요청이 실패했습니다. 어디에서 끝났는지는 애플리케이션 화면에 있습니다",
-            )
+            text: str = localized("had working Pods, but requests failed. See the Applications view for details")
         elif downtime.because and downtime.state == "partly" and not downtime.is_assumed:
             text = localized(
-                "depends on {other}, so it was also partly down for {time}",
-                "{other}(이/가) 필요해 {time} 동안 함께 일부 중단되었습니다", other=_name(downtime.because), time=time,
+                "depends on {other}, so it was also partly down for {time}", other=_name(downtime.because), time=time,
             )
         elif downtime.because == DNS:
-            text = localized("could not be resolved for {time}", "{time} 동안 이름 조회가 실패했습니다", time=time)
+            text = localized("could not be resolved for {time}", time=time)
         elif downtime.because:
             failed = _FAILED_ALONG[lasts].filled({"time": time})
             text = _NEEDS[downtime.is_assumed].filled({"other": _name(downtime.because), "failed": failed})

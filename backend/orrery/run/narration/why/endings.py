@@ -40,8 +40,7 @@ class StoryEndings(RunAtInstant):
         if failure.get("reason") == "FailedCreate":
             message = failure.get("message", "")
             text = localized(
-                "rejects its Pods: {reason}", "Pod 생성을 거부합니다: {reason}",
-                reason=names.cut(message.partition("forbidden: ")[2] or message, 100),
+                "rejects its Pods: {reason}", reason=names.cut(message.partition("forbidden: ")[2] or message, 100),
             )
             found = workloads.of_refusal(self._evidence, document, message)
             return [self._running(names.API_SERVER, text, None), *self._told(found)]

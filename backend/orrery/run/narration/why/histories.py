@@ -41,8 +41,8 @@ from orrery.run.narration.why.waits import RunningSteps
 from orrery.run.words import names
 
 _WHY_FAILING = (
-    localized("Why are requests to {name} failing?", "{name}(으로/로) 가는 요청은 왜 실패하나요?"),
-    localized("Why are some requests to {name} failing?", "{name}(으로/로) 가는 요청 일부는 왜 실패하나요?"),
+    localized("Why are requests to {name} failing?"),
+    localized("Why are some requests to {name} failing?"),
 )
 
 
@@ -75,15 +75,13 @@ class Histories(UnmetNeeds, StoryEndings, DowntimeStories, RunningSteps):
         ends = ends or [fact for fact in own[-1:] if fact.kind == "lost"]
         title = _question(name, pod)
         if _is_well(pod) and any(fact.kind == "restarted" for fact in own):
-            title = localized("Why was {name} restarted?", "{name}(은/는) 왜 다시 시작되었나요?", name=name)
+            title = localized("Why was {name} restarted?", name=name)
         if _is_well(pod) and outlook != "settled":
             title = _what_is_wrong(name)
         if pod is not None and node and pod_is_active(pod) and readiness(dict(self._inquiry.node(node))) == "Unknown":
-            title = localized(
-                "Why is {name} still on {node}?", "{name}(은/는) 왜 아직 {node}에 있나요?", name=name, node=node
-            )
+            title = localized("Why is {name} still on {node}?", name=name, node=node)
         if faults and _is_well(pod):
-            title = localized("Why does {name} still show Running?", "{name}(은/는) 왜 아직 Running인가요?", name=name)
+            title = localized("Why does {name} still show Running?", name=name)
             facts = list(faults)
         elif ends:  # then its beginning does not matter
             facts = self._with_causes([*ends, *faults, *self._why_unheard(node)], address)
@@ -135,20 +133,15 @@ class Histories(UnmetNeeds, StoryEndings, DowntimeStories, RunningSteps):
             facts = [self._beginning(name, node is None or self._was_there(NODES, f"/{name}"))]
         status = "NotReady" if node is not None and readiness(dict(node)) != "True" else "Ready"
         if node is None:
-            title: str = localized("What happened to {name}?", "{name}에 무슨 일이 있었나요?", name=name)
+            title: str = localized("What happened to {name}?", name=name)
         elif status == "Ready" and dig(node, "spec", "unschedulable"):
-            title = localized("Why is {name} cordoned?", "{name}(은/는) 왜 cordon 상태인가요?", name=name)
+            title = localized("Why is {name} cordoned?", name=name)
         elif status == "Ready" and (
             pressure := next((each for each in PRESSURES if condition_is_true(node, each)), "")
         ):
-            title = localized(
-                "Why does {name} have {condition}?",
-                "{name}에는 왜 {condition} 컨디션이 있나요?",
-                name=name,
-                condition=pressure,
-            )
+            title = localized("Why does {name} have {condition}?", name=name, condition=pressure)
         elif status == "Ready" and self._faults_of(name, silencing=True):
-            title = localized("Why is {name} still Ready?", "{name}(은/는) 왜 아직 Ready인가요?", name=name)
+            title = localized("Why is {name} still Ready?", name=name)
         elif status == "Ready" and faults:
             title = _what_is_wrong(name)
         else:
@@ -206,32 +199,23 @@ class Histories(UnmetNeeds, StoryEndings, DowntimeStories, RunningSteps):
         }
         if not selector:
             title = _why_here(name)
-            text = localized("has no selector, so it selects no Pods", "셀렉터가 없어 Pod를 고르지 않습니다")
+            text = localized("has no selector, so it selects no Pods")
         elif ready:
-            title = localized("Why does {name} have these endpoints?", "{name}의 엔드포인트는 왜 이런가요?", name=name)
-            text = localized(
-                "selects {labels}: {ready} of {count} Pods are ready",
-                "{labels}에 맞는 Pod {count}개 중 {ready}개가 준비됨",
-                ready=len(ready),
-                **parts,
-            )
+            title = localized("Why does {name} have these endpoints?", name=name)
+            text = localized("selects {labels}: {ready} of {count} Pods are ready", ready=len(ready), **parts)
         else:
-            title = localized("Why does {name} have no endpoints?", "{name}에는 왜 엔드포인트가 없나요?", name=name)
+            title = localized("Why does {name} have no endpoints?", name=name)
             text = (
-                localized(
-                    "selects {labels}: no matching Pod is ready", "{labels}에 맞는 Pod 중 준비된 것이 없습니다", **parts
-                )
+                localized("selects {labels}: no matching Pod is ready", **parts)
                 if pods
-                else localized(
-                    "selects {labels}: no Pod has these labels", "{labels} 레이블을 가진 Pod가 없습니다", **parts
-                )
+                else localized("selects {labels}: no Pod has these labels", **parts)
             )
         tone: Tone = "ok" if ready else "bad" if selector else "plain"
         end_ns = facts[-1].time_ns
         state = CausalFact("state", address, f"Service {name}", text, tone, began_ns=end_ns, time_ns=end_ns)
         unserved = [*self._unserved(service, state), *self._service_ending(service, pods, ready)]
         if ready and unserved:
-            title = localized("Why is {name} unreachable?", "{name}에는 왜 접속할 수 없나요?", name=name)
+            title = localized("Why is {name} unreachable?", name=name)
         if (downtime := self._lasting_downtime(address)) is None:
             title = _what_is_wrong(name) if ready and unserved and len(service["spec"]["ports"]) > 1 else title
             return story_of(title, [*facts, *self._last_outage(address), state, *unserved])
@@ -258,9 +242,9 @@ class Histories(UnmetNeeds, StoryEndings, DowntimeStories, RunningSteps):
         if ending or outlook == "blocked":
             title = _what_is_wrong(name)
         elif outlook == "waits":
-            title = localized("What is {name} waiting for?", "{name}(은/는) 무엇을 기다리나요?", name=name)
+            title = localized("What is {name} waiting for?", name=name)
         else:
-            title = localized("Why is {name} in this state?", "{name}(은/는) 왜 이 상태인가요?", name=name)
+            title = localized("Why is {name} in this state?", name=name)
         return story_of(title, [*facts, *ending])
 
     def _faults_in(self, chain: Sequence[ChainLink]) -> list[CausalFact]:
@@ -302,35 +286,31 @@ def _latest_round(own: list[CausalFact], is_well: bool) -> list[CausalFact]:
 
 
 def _what_is_wrong(name: str) -> str:
-    return localized("What is wrong with {name}?", "{name}에 무슨 문제가 있나요?", name=name)
+    return localized("What is wrong with {name}?", name=name)
 
 
 def why_gone(name: str) -> str:
-    return localized("Why is {name} gone?", "{name}(은/는) 왜 사라졌나요?", name=name)
+    return localized("Why is {name} gone?", name=name)
 
 
 def _why_here(name: str) -> str:
-    return localized("Why is {name} here?", "{name}(은/는) 왜 있나요?", name=name)
+    return localized("Why is {name} here?", name=name)
 
 
 def _why_status(name: str, status: str) -> str:
-    return localized("Why is {name} {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status)
+    return localized("Why is {name} {status}?", name=name, status=status)
 
 
 def _question(name: str, pod: Object | None) -> str:
     if pod is None:
         return why_gone(name)
     if _is_well(pod):
-        return localized(
-            "Why is {name} on {node}?", "{name}(은/는) 왜 {node}에 있나요?", name=name, node=node_name_of(pod)
-        )
+        return localized("Why is {name} on {node}?", name=name, node=node_name_of(pod))
     status = pod_status(dict(pod))
     if status == "Running":
-        return localized("Why is {name} not ready?", "{name}(은/는) 왜 준비되지 않았나요?", name=name)
+        return localized("Why is {name} not ready?", name=name)
     if dig(pod, "status", "reason") == "Evicted":
         status = "Evicted"  # kubectl shows how the container ended, which may be Completed
     if status in ("Pending", "Terminating", "Completed", "Evicted", "OOMKilled"):
         return _why_status(name, status)
-    return localized(
-        "Why does {name} show {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status
-    )
+    return localized("Why does {name} show {status}?", name=name, status=status)

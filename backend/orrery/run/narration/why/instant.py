@@ -55,7 +55,7 @@ class RunAtInstant:
         facts = [fact for fact in facts if not fact.minor or fact.kind == "tainted"] or facts
         first = min(causes.values(), key=lambda fact: fact.number, default=None)
         if first is not None and first.cause:
-            text = localized("no longer has a record of the earlier causes", "그 전의 원인은 기록에서 지워졌습니다")
+            text = localized("no longer has a record of the earlier causes")
             facts.insert(
                 0,
                 CausalFact("lost", "", names.CLUSTER, text, "unknown", began_ns=first.began_ns, time_ns=first.began_ns),
@@ -64,11 +64,9 @@ class RunAtInstant:
 
     def _beginning(self, name: str, was_there: bool) -> CausalFact:
         text = (
-            localized("has contained {name} since the run started", "처음부터 {name}(이/가) 있었습니다", name=name)
+            localized("has contained {name} since the run started", name=name)
             if was_there
-            else localized(
-                "has no record of how {name} was created", "{name}(이/가) 생긴 경위는 기록에 없습니다", name=name
-            )
+            else localized("has no record of how {name} was created", name=name)
         )
         began_ns = self._log.began_ns or 0
         return CausalFact("start", "", names.CLUSTER, text, "plain", began_ns=began_ns, time_ns=began_ns)
@@ -84,7 +82,7 @@ class RunAtInstant:
     def _stall(self) -> list[CausalFact]:
         """A line if no controller can act."""
         why = self._outages.stall_at(self._at_ns)
-        text = localized("is stalled. {why}", "멈춰 있습니다. {why}", why=why)
+        text = localized("is stalled. {why}", why=why)
         return [self._running(names.CLUSTER, text, None)] if why else []
 
     def _last(self, address: str, kind: str) -> CausalFact | None:

@@ -33,12 +33,9 @@ class UnmetNeeds(RunAtInstant):
         facts = []
         if dig(service, "spec", "type") == "LoadBalancer" and not dig(service, "status", "loadBalancer", "ingress"):
             text = (
-                localized("is waiting for the cloud load balancer", "클라우드의 로드 밸런서를 기다립니다")
+                localized("is waiting for the cloud load balancer")
                 if self._cluster.config.cloud is not None
-                else localized(
-                    "has no cloud provider, so the external IP stays pending",
-                    "클라우드가 없어 외부 IP가 pending에 머뭅니다",
-                )
+                else localized("has no cloud provider, so the external IP stays pending")
             )
             facts.append(self._running(names.CLUSTER, text, since))
         return facts

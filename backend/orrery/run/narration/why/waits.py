@@ -30,7 +30,7 @@ class RunningSteps(RunAtInstant):
         if not host:
             return [self._running(names.SCHEDULER, _why_unplaced(pod, last), last)]
         if (awaited := self._inquiry.report(pod, EvictionAwaited)) is not None:
-            text = localized("is waiting before evicting the Pod", "Pod를 축출하기 전에 기다립니다")
+            text = localized("is waiting before evicting the Pod")
             fact = self._running(names.TAINT_EVICTION, text, None, settings.toleration(awaited.reason.toleration_s))
             return [replace(fact, began_ns=awaited.reason.from_ns)]
         if is_silent:
@@ -40,38 +40,32 @@ class RunningSteps(RunAtInstant):
     def _ending(self, pod: Object, last: CausalFact | None, *, is_silent: bool) -> CausalFact:
         grace_s, finalizers = (dig(pod, "metadata", each) for each in ("deletionGracePeriodSeconds", "finalizers"))
         if finalizers and not grace_s:
-            text = localized(
-                "is waiting for the finalizer {name}", "{name} 파이널라이저를 기다립니다", name=finalizers[0]
-            )
+            text = localized("is waiting for the finalizer {name}", name=finalizers[0])
             return self._running(names.API_SERVER, text, last)
         if is_silent:
-            text = localized(
-                "is not responding, so the Pod stays Terminating", "응답이 없어 Pod가 Terminating에 머뭅니다"
-            )
+            text = localized("is not responding, so the Pod stays Terminating")
             return self._running(KUBELET, text, last)
-        text = localized("is waiting for the containers to stop", "컨테이너가 끝나기를 기다립니다")
+        text = localized("is waiting for the containers to stop")
         return self._running(KUBELET, text, last, f"terminationGracePeriodSeconds={grace_s or 0}")
 
     def _of_kubelet(self, report: Report[Reason], last: CausalFact | None) -> list[CausalFact]:
         setting = ""
         match report.reason:
             case reasons.RestartBackOff(back_off_s=seconds):
-                text = localized("is waiting before the next restart", "다음 재시작까지 기다립니다")
+                text = localized("is waiting before the next restart")
                 setting = settings.back_off(round(seconds * SECOND))
             case reasons.StartFailed(state):
-                text = localized("keeps trying", "계속 다시 시도합니다")
+                text = localized("keeps trying")
                 setting = settings.BACK_OFF if "ImagePull" in state else ""
             case reasons.ImagePulling() | reasons.VolumesAwaited():
-                text = localized("is preparing the Pod and its image", "Pod와 이미지를 준비하고 있습니다")
+                text = localized("is preparing the Pod and its image")
             case reasons.ProbeAwaited(_, probe, delay_s, period_s):
-                text = localized(
-                    "is waiting for the {probe} probe to pass", "{probe} 프로브가 성공하기를 기다립니다", probe=probe
-                )
+                text = localized("is waiting for the {probe} probe to pass", probe=probe)
                 setting = probe_setting(delay_s, period_s)
             case reasons.ResourceShort():
-                text = localized("evicts Pods while resources are low", "여유가 부족한 동안 Pod를 축출합니다")
+                text = localized("evicts Pods while resources are low")
             case reasons.PressureHeld(_, seconds):
-                text = localized("keeps reporting the pressure for a while", "한동안 컨디션을 유지합니다")
+                text = localized("keeps reporting the pressure for a while")
                 setting = f"evictionPressureTransitionPeriod={seconds}s"
             case _:
                 return []
@@ -87,23 +81,21 @@ class RunningSteps(RunAtInstant):
             return self._stall()
         if readiness(dict(node)) != "True":
             return []
-        text = localized("is still waiting for a heartbeat", "아직 하트비트를 기다립니다")
+        text = localized("is still waiting for a heartbeat")
         grace = settings.node_grace(self._cluster.config.node_monitor_grace_period_ns)
         return [self._running(names.NODE_CONTROLLER, text, faults[0], grace)]
 
     def _pressure_taints(self, node: Object, since: CausalFact | None) -> Iterator[CausalFact]:
         for taint in (each.rpartition("/")[2] for each in taints_of(node) if each.endswith("-pressure:NoSchedule")):
-            text = localized(
-                "keeps new Pods away with the taint {taint}", "{taint} 테인트로 새 Pod의 배치를 막습니다", taint=taint
-            )
+            text = localized("keeps new Pods away with the taint {taint}", taint=taint)
             yield self._running(names.NODE_CONTROLLER, text, since)
 
 
 def _why_unplaced(pod: Object, last: CausalFact | None) -> str:
     if last is not None and last.kind != "created":
-        return localized("will retry when the cluster changes", "클러스터가 바뀌면 다시 시도합니다")
+        return localized("will retry when the cluster changes")
     if gates := dig(pod, "spec", "schedulingGates"):
-        return localized("is waiting for the gate {name}", "{name} 게이트가 풀리기를 기다립니다", name=gates[0]["name"])
+        return localized("is waiting for the gate {name}", name=gates[0]["name"])
     if (scheduler := dig(pod, "spec", "schedulerName", default="default-scheduler")) != "default-scheduler":
-        return localized("leaves the Pod to {name}", "이 Pod를 {name}에 맡깁니다", name=scheduler)
-    return localized("has not looked at the Pod yet", "아직 이 Pod를 처리하지 않았습니다")
+        return localized("leaves the Pod to {name}", name=scheduler)
+    return localized("has not looked at the Pod yet")

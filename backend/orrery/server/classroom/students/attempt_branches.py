@@ -92,9 +92,7 @@ class AttemptBranches:
         while branch.state == "making" and self._manager.is_wanted(branch):
             await asyncio.sleep(LOOK_S)
         if branch.state != "ready" or not self._manager.is_wanted(branch):
-            raise ValueError(branch.status.message or localized(
-                "the exercise's branch was closed: open it again", "실습의 브랜치가 닫혔습니다. 다시 여세요."
-            ))
+            raise ValueError(branch.status.message or localized("the exercise's branch was closed: open it again"))
 
     def show_copy(self, attempt: KeptAttempt, copy: Branch) -> None:
         """Makes a branch the student's one copy, and deletes the earlier one."""
@@ -132,7 +130,7 @@ class AttemptBranches:
         if student and len(own) - len(unused) >= MOST_IN_USE:
             raise ValueError(localized(
                 "too many chapters and exercises are open (limit: {count}): close one of their tabs and try again",
-                "장이나 실습이 이미 {count}개 열려 있습니다. 그중 한 탭을 닫고 다시 시도하세요.", count=MOST_IN_USE,
+                count=MOST_IN_USE,
             ))
         leaving = unused[: max(0, len(own) + 1 - MOST_PLAYING)]
         if len(manager.branches) >= manager.most // 2:

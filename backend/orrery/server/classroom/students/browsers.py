@@ -22,10 +22,7 @@ from orrery.teaching.exercises.progress import AttemptProgress, TakenHelp
 from orrery.teaching.lessons.clusters import cluster_of
 from orrery.teaching.lessons.format import Exercise
 
-ELSEWHERE = localized(
-    "this exercise has moved to another browser or to the server: reopen it to continue here",
-    "이 실습은 지금 다른 브라우저나 서버에서 이어지고 있습니다. 여기로 가져오려면 다시 여세요.",
-)
+ELSEWHERE = localized("this exercise has moved to another browser or to the server: reopen it to continue here")
 
 
 class BrowserAttempts:
@@ -54,10 +51,7 @@ class BrowserAttempts:
         handed, claimed = _parsed(report.attempt, report.progress)
         replaced = [_parsed(report.best_attempt, report.best_progress)] if report.best_attempt else []
         if any(each.exercise != handed.exercise for each, _ in replaced):
-            raise Refusal(422, localized(
-                "all attempts in a report must belong to the same exercise",
-                "보고에는 같은 실습의 시도만 담을 수 있습니다.",
-            ), "report")
+            raise Refusal(422, localized("all attempts in a report must belong to the same exercise"), "report")
         exercise = await self._service.exercise_for(AttemptKey(student, handed.exercise))
         progress, key = _within(exercise, claimed), AttemptKey(student, exercise.id)
         async with self._service.turn(student):

@@ -57,7 +57,7 @@ class ExerciseCatalogue(NamedTuple):
 
     def exam(self, exam: str) -> Lesson:
         if exam not in self.exams:
-            raise ValueError(localized("there is no exam '{name}'", "{name} 시험이 없습니다.", name=exam))
+            raise ValueError(localized("there is no exam '{name}'", name=exam))
         return self.exams[exam]
 
     def exercise(self, name: str, exam: str = "") -> Exercise:
@@ -66,8 +66,7 @@ class ExerciseCatalogue(NamedTuple):
             raise ValueError(localized(
                 "there is no exercise '{name}' here: if it comes from a lesson file, open that file first. In a class, "
                 "the lecturer must also teach or release the lesson",
-                "{name} 실습이 없습니다. 수업 파일에 있는 실습이라면 그 파일을 먼저 여세요. 강의 중에는 강사가 그 "
-                "수업을 진행하거나 공개해야 합니다.", name=name,
+                name=name,
             ))
         return found
 

@@ -22,7 +22,6 @@ class ExamService:
         if student and exam and not locks_class(exam) and self._is_class_locked():
             raise ValueError(localized(
                 "the practice exam is closed while another exam is running: try again when that has ended",
-                "다른 시험이 진행 중일 때는 모의시험을 볼 수 없습니다. 그 시험이 끝난 뒤 다시 시도하세요.",
             ))
 
     async def begin(self, student: str, exam: str) -> None:
@@ -33,10 +32,7 @@ class ExamService:
             if last is not None and last.left_s:
                 return
             if student and not catalogue.is_open(exam):
-                raise ValueError(localized(
-                    "this exam is not open: wait until your lecturer opens it",
-                    "지금은 응시할 수 없는 시험입니다. 강사가 시험을 열 때까지 기다리세요.",
-                ))
+                raise ValueError(localized("this exam is not open: wait until your lecturer opens it"))
             if exam in catalogue.own_exams:
                 service.exam_files.keep(exam, lesson)
             service.clocks.begin(

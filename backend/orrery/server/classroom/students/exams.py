@@ -86,23 +86,18 @@ class ExamClocks:
     def sitting(self, student: str, exam: str) -> ExamSitting:
         found = self.sittings(student).get(exam)
         if found is None:
-            raise ValueError(localized("start this exam first", "먼저 시험을 시작하세요."))
+            raise ValueError(localized("start this exam first"))
         return found
 
     def check_running(self, student: str, exam: str) -> None:
         if not self.sitting(student, exam).left_s:
-            raise ValueError(localized(
-                "this exam is over: see your result under Exercises", "시험이 끝났습니다. 결과는 실습 목록에서 보세요."
-            ))
+            raise ValueError(localized("this exam is over: see your result under Exercises"))
 
     def begin(self, student: str, exam: str, minutes: float, *, has_one_sitting: bool, points: int) -> None:
         """Begins a sitting. `points`: those of the last one, which is over. Raises OSError and ValueError."""
         last = self.sittings(student).get(exam)
         if last is not None and has_one_sitting:
-            raise ValueError(localized(
-                "you have already taken this exam, and it can be taken only once",
-                "이미 응시한 시험입니다. 이 시험은 한 번만 응시할 수 있습니다.",
-            ))
+            raise ValueError(localized("you have already taken this exam, and it can be taken only once"))
         number, best = (last.number + 1, max(last.earlier_best, points)) if last else (1, 0)
         self._keep(student, exam, ExamSitting(end_s=time.time() + 60 * minutes, number=number, earlier_best=best))
 

@@ -36,17 +36,11 @@ from orrery.teaching.lessons.library import exam_names
 
 TIDY_EVERY_S = 1.0
 MOST_WAITING = 4  # requests of one student
-NOT_BEGUN = localized(
-    "you have not started this exercise: open it first", "아직 시작하지 않은 실습입니다. 먼저 여세요.",
-)
+NOT_BEGUN = localized("you have not started this exercise: open it first")
 SECTIONS_AHEAD = 3  # of the lesson, with the current one: their exercises are prepared
-IN_A_BROWSER = localized(
-    "this exercise runs in your browser: choose 'Move to the server' on the page",
-    "이 실습은 브라우저에서 실행 중입니다. 페이지에서 '서버로 옮기기'를 누르세요.",
-)
+IN_A_BROWSER = localized("this exercise runs in your browser: choose 'Move to the server' on the page")
 NOT_PREPARED = localized(
     "this task could not be prepared: tell your lecturer, who can read the reason in the server's output",
-    "과제를 준비하지 못했습니다. 강사에게 알려 주세요. 원인은 서버 출력에 표시됩니다.",
 )
 
 log = logging.getLogger("orrery.server.classroom")
@@ -168,7 +162,7 @@ class ExerciseService:
 
     async def restart(self, key: AttemptKey, check_place: Callable[[], object], *, varies: bool = False) -> Branch:
         if varies and key.exam:
-            raise ValueError(localized("an exam task has only one variant", "시험 과제는 변형을 바꿀 수 없습니다."))
+            raise ValueError(localized("an exam task has only one variant"))
         async with self.turn(key.student):
             return await self._begin(key, self.attempts.get(key), check_place, varies=varies)
 
@@ -180,9 +174,7 @@ class ExerciseService:
             self._make_room(key.student, earlier, check_place)
             until_ns = max(t_ns - 1, earlier.progress.begun_ns)
             if until_ns > (await asyncio.to_thread(folder.outline)).until_ns:
-                raise ValueError(localized(
-                    "this attempt has not reached that point in time yet", "이 실습이 아직 지나지 않은 순간입니다."
-                ))
+                raise ValueError(localized("this attempt has not reached that point in time yet"))
             name, prepared = earlier.label.name, earlier.prepared.run if earlier.prepared is not None else None
             copy = RunCopy(
                 earlier.label.seed, lambda new: new.create_until(folder, until_ns, name),
@@ -199,9 +191,7 @@ class ExerciseService:
             await self.branches.ready(source)
             found = await _ask(source, "failed-copy", goal=goal)
             if found is None:
-                raise ValueError(localized(
-                    "no failed test of this goal is available to open", "이 목표가 실패한 복사본이 없습니다."
-                ))
+                raise ValueError(localized("no failed test of this goal is available to open"))
             document = await asyncio.to_thread(RunDocument.model_validate_json, found[0])
             name = f"{attempt.label.name[:50]} ({goal[:20]})"
             failed = RunCopy(document.seed, lambda new: new.create(document), BranchOrigin(source.id, found[1] - 1))
@@ -216,7 +206,6 @@ class ExerciseService:
         if attempt is None:
             raise ValueError(localized(
                 "hints and other help are only available inside your attempt: open it under Exercises",
-                "힌트와 도움은 실습 자체에서만 받을 수 있습니다. 실습 목록에서 여세요.",
             ))
         if attempt.key.exam:
             raise ValueError(NO_HELP_IN_EXAM)
@@ -226,10 +215,7 @@ class ExerciseService:
             await self.branches.ready(own)
             progress = await _ask(own, "help", aid=aid)
             if progress is None:
-                raise ValueError(localized(
-                    "there are no more hints for the cluster's current state",
-                    "지금 클러스터 상태에 맞는 힌트가 더 없습니다.",
-                ))
+                raise ValueError(localized("there are no more hints for the cluster's current state"))
             attempt.note(AttemptProgress.model_validate_json(progress))
             if branch is not own and self.branches.attempt_in(branch, or_copy=True) is attempt:
                 await _ask(branch, "help", aid=aid)
@@ -237,10 +223,7 @@ class ExerciseService:
     async def step(self, branch: Branch, asked: StepRequest) -> None:
         attempt = self.branches.attempt_in(branch)
         if attempt is None:
-            raise ValueError(localized(
-                "to continue this chapter, open your own attempt under Course",
-                "장은 자신의 실습에서만 진행할 수 있습니다. 코스 화면에서 여세요.",
-            ))
+            raise ValueError(localized("to continue this chapter, open your own attempt under Course"))
         async with self.turn(attempt.key.student):
             await self.branches.ready(branch)
             if problem := await _ask(branch, "step", asked=asked.model_dump_json()):
@@ -265,8 +248,7 @@ class ExerciseService:
         for branch in filter(None, map(self.branches.branch_of, attempts)):
             if branch.status.problem:
                 raise ValueError(localized(
-                    "your latest actions are not saved yet: {problem}",
-                    "마지막 작업이 아직 저장되지 않았습니다: {problem}", problem=branch.status.problem,
+                    "your latest actions are not saved yet: {problem}", problem=branch.status.problem,
                 ))
 
     async def store(
@@ -294,10 +276,7 @@ class ExerciseService:
     @asynccontextmanager
     async def turn(self, student: str) -> AsyncIterator[None]:
         if self._waiting[student] >= MOST_WAITING:
-            raise ValueError(localized(
-                "your earlier requests are still in progress: wait a moment",
-                "앞선 요청이 끝나지 않았습니다. 잠시 기다리세요.",
-            ))
+            raise ValueError(localized("your earlier requests are still in progress: wait a moment"))
         self._waiting[student] += 1
         try:
             async with self._turns.setdefault(student, asyncio.Lock()):
@@ -383,10 +362,7 @@ class ExerciseService:
         try:
             return self.branches.wake(attempt, self.ends_s(attempt.key))
         except LookupError:
-            raise ValueError(localized(
-                "this attempt's files are missing: restart the exercise",
-                "이 실습의 파일이 없어졌습니다. 다시 시작하세요."
-            )) from None
+            raise ValueError(localized("this attempt's files are missing: restart the exercise")) from None
 
     def _make_room(self, student: str, attempt: KeptAttempt | None, check_place: Callable[[], object]) -> None:
         if self.branches.branch_of(attempt) is None:

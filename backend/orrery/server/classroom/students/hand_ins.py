@@ -22,19 +22,13 @@ async def make(service: ExerciseService, student: str, name: str, exam: str, stu
     """
     async with service.turn(student):
         if any(each.left_s for each in service.clocks.sittings(student).values()):  # earlier work may have answers
-            raise ValueError(localized(
-                "you cannot hand in during the exam: end the exam first",
-                "시험 중에는 제출할 수 없습니다. 먼저 시험을 끝내세요.",
-            ))
+            raise ValueError(localized("you cannot hand in during the exam: end the exam first"))
         catalogue = await service.catalogue()
         chapters = () if exam else catalogue.chapters
         own = [each for each in service.attempts.of(student) if each.key.exam == exam]
         own = [each for each in own if each.key.exercise not in chapters]
         if not own:
-            raise ValueError(localized(
-                "there is nothing to hand in: start an exercise first",
-                "제출할 것이 없습니다. 먼저 실습을 시작하세요.",
-            ))
+            raise ValueError(localized("there is nothing to hand in: start an exercise first"))
         service.check_saved(own)
         ended = [each for each in own if exam or service.branches.is_stopped(each)]
         attempts = await asyncio.to_thread(attempts_to_hand_in, own, ended)
@@ -59,7 +53,6 @@ async def resume(service: ExerciseService, student: str, hand_in: HandIn) -> Non
             if student and time.monotonic() > end_s:
                 raise ValueError(localized(
                     "replaying '{name}' would take too long here: open the hand-in in your own copy of Orrery",
-                    "여기서는 {name} 실습을 재현하는 데 너무 오래 걸립니다. 직접 실행한 Orrery에서 여세요.",
                     name=handed.exercise,
                 ))
             async with service.turn(student):
@@ -72,6 +65,5 @@ async def resume(service: ExerciseService, student: str, hand_in: HandIn) -> Non
             problems.append(error_message(error))
     if problems:
         raise ValueError(joined(localized(
-            "{count} of the attempts in this hand-in could not be resumed",
-            "제출 파일의 실습 {count}개를 이어 가지 못했습니다.", count=len(problems),
+            "{count} of the attempts in this hand-in could not be resumed", count=len(problems),
         ), *problems[:3]))

@@ -240,8 +240,7 @@ class KeptAttempts:
                 "you have started {most} exercises and chapters, which is the limit for one student: your lecturer can "
                 "make room by starting the server with a new --data folder, or by deleting this class with 'orrery "
                 "class delete'",
-                "학생 한 명이 시작할 수 있는 실습과 장 {most}개를 모두 사용했습니다. 강사가 새 --data 디렉터리로 "
-                "서버를 시작하거나 'orrery class delete'로 이 수업을 삭제하면 공간이 생깁니다.", most=MOST_OF_ONE,
+                most=MOST_OF_ONE,
             ))
 
     def add(

@@ -4,6 +4,7 @@ import time
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
+from orrery.kernel import localized
 from orrery.records.base import Words
 from orrery.records.class_list import ExamRoster, SittingRow
 from orrery.records.student_work import (
@@ -15,7 +16,7 @@ from orrery.records.student_work import (
     RosterGoal,
     RosterRow,
 )
-from orrery.records.texts import words
+from orrery.records.texts import joined_words, words
 from orrery.server.classroom.students.catalogue import ExerciseCatalogue, exercises_of
 from orrery.server.classroom.students.class_list import ListedStudent
 from orrery.server.classroom.students.exam_service import exam_check, exam_points
@@ -116,7 +117,7 @@ def exam_rosters(
 def _title(catalogue: ExerciseCatalogue, exam: str) -> Words:
     title = in_both(catalogue.exams[exam].title)
     is_earlier = exam in catalogue.earlier_exams
-    return Words(en=f"{title.en} (earlier file)", ko=f"{title.ko} (이전 파일)") if is_earlier else title
+    return joined_words(title, words(localized("(earlier file)"))) if is_earlier else title
 
 
 def _busiest_first(roster: ExerciseRoster) -> tuple[int, int, str]:

@@ -188,8 +188,7 @@ class PreparedClusters:
             })
         except (RunLost, RunCallFailed) as error:
             raise ValueError(localized(
-                "the exercise '{name}' could not be prepared: {reason}", "{name} 실습을 준비하지 못했습니다: {reason}",
-                name=exercise.id, reason=str(error),
+                "the exercise '{name}' could not be prepared: {reason}", name=exercise.id, reason=str(error),
             )) from None
         return PreparedRun(
             booted.process, RunDocument.model_validate_json(document), AttemptProgress.model_validate_json(progress)

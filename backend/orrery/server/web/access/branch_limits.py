@@ -43,23 +43,14 @@ def check_branch_limit(manager: RunManager, person: Person) -> None:
     if len(own) >= MAX_BRANCHES:
         raise Refusal(
             422,
-            localized(
-                "you have reached your branch limit ({count}): close a branch first",
-                "내 브랜치가 이미 {count}개입니다. 먼저 하나를 닫으세요.",
-                count=len(own),
-            ),
+            localized("you have reached your branch limit ({count}): close a branch first", count=len(own)),
         )
     if any(branch.state != "failed" for branch in own) and _open_now(manager) >= manager.most // 2:
-        raise Refusal(422, localized(
-            "many people have branches open: close yours before creating another",
-            "지금 브랜치가 많습니다. 내 브랜치를 닫은 뒤 새로 만드세요.",
-        ))
+        raise Refusal(422, localized("many people have branches open: close yours before creating another"))
     stored = manager.store.links.input_sizes(person.id)
     if len(stored) >= MOST_STORED or sum(stored) >= MOST_STORED_BYTES:
         raise Refusal(422, localized(
             "your earlier branches use all of your space: ask the presenter to delete some under 'Earlier runs'",
-            "이전 브랜치가 내 저장 공간을 모두 쓰고 있습니다. 발표자에게 '이전 실행'에서 일부를 삭제해 달라고 "
-            "요청하세요.",
         ))
     check_place(manager, person)
 
@@ -68,10 +59,7 @@ def check_place(manager: RunManager, person: Person, *, for_exam: bool = False) 
     """Raises Refusal if only the places for the presenter are left."""
     is_full = _open_now(manager) >= manager.most - FOR_PRESENTER
     if is_full and person.role is not ClassRole.PRESENTER and not _free_a_place(manager, person, for_exam):
-        raise Refusal(422, localized(
-            "there is no room for another branch: ask the presenter to close some",
-            "브랜치를 더 만들 수 없습니다. 발표자에게 브랜치를 닫아 달라고 요청하세요.",
-        ))
+        raise Refusal(422, localized("there is no room for another branch: ask the presenter to close some"))
 
 
 def _open_now(manager: RunManager) -> int:

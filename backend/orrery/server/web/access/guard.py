@@ -31,12 +31,8 @@ REFUSALS = {
     ClassRole.PRESENTER: "",
     ClassRole.PARTICIPANT: localized(
         "you can only do this in your own branch; select your branch at the top of the page",
-        "내 브랜치에서만 할 수 있습니다. 위에서 내 브랜치를 선택하세요.",
     ),
-    ClassRole.VIEWER: localized(
-        "you are watching; to try this yourself, choose 'Make my own branch' at the top",
-        "지금은 보기만 할 수 있습니다. 직접 해 보려면 위의 '내 브랜치 만들기'를 누르세요.",
-    ),
+    ClassRole.VIEWER: localized("you are watching; to try this yourself, choose 'Make my own branch' at the top"),
 }  # for actions in a branch of others
 
 
@@ -79,7 +75,7 @@ class Guard:
         is_static = request.url.path.startswith("/static/")
         if self._tells_apart and not is_static and self.people.has_many_requests(person):
             raise Refusal(
-                429, localized("too many requests; wait a moment", "요청이 너무 많습니다. 잠시 기다려 주세요.")
+                429, localized("too many requests; wait a moment")
             )
         branch, route = request.query_params.get("branch", ""), await _rule_of(request)
         if self.people.is_class:
@@ -109,7 +105,7 @@ class Guard:
         if self._tells_apart and person.sockets >= MAX_SOCKETS:
             raise Refusal(
                 429,
-                localized("you have too many pages open: close one", "열린 페이지가 너무 많습니다. 하나를 닫으세요."),
+                localized("you have too many pages open: close one"),
             )
         return person
 
@@ -140,7 +136,6 @@ class Guard:
                 localized(
                     "this server does not recognize the host name '{name}': start it with '--allow-host {name}' to "
                     "use that name",
-                    "이 서버는 {name} 호스트 이름을 모릅니다. 쓰려면 서버를 --allow-host {name} 옵션으로 시작하세요.",
                     name=name[:100],
                 ),
                 "Host",
@@ -150,7 +145,7 @@ class Guard:
         if need is Need.LOOK or person.role is ClassRole.PRESENTER:
             return
         if need is Need.PRESENT:
-            raise Refusal(403, localized("only the presenter can do this", "발표자만 할 수 있습니다."), "role")
+            raise Refusal(403, localized("only the presenter can do this"), "role")
         may_make = need is Need.MAKE_BRANCH and person.role is ClassRole.PARTICIPANT
         if not may_make and (person.role is ClassRole.VIEWER or self._owner_of(branch) not in (person.id, None)):
             raise Refusal(403, REFUSALS[person.role], "role")
@@ -213,12 +208,10 @@ def _check_origin(connection: HTTPConnection, *, needs_cookies: bool = False) ->
         return
     if public is not None:
         raise Refusal(403, localized(
-            "this request did not come from the page at {url}: open that address",
-            "{url} 페이지에서 온 요청이 아닙니다. 그 주소로 접속하세요.", url=str(public),
+            "this request did not come from the page at {url}: open that address", url=str(public),
         ), "Origin")
     raise Refusal(403, localized(
         "this request did not come from a page on this server; if you use a proxy, start the server with --public-url",
-        "이 서버의 페이지에서 온 요청이 아닙니다. 프록시를 쓴다면 서버를 --public-url 옵션으로 시작하세요.",
     ), "Origin")
 
 
@@ -229,7 +222,7 @@ def _check_size(request: Request) -> None:
     if int(request.headers["content-length"]) > most:
         raise Refusal(
             413,
-            localized("the request is larger than {most} bytes", "요청이 {most}바이트보다 큽니다.", most=most),
+            localized("the request is larger than {most} bytes", most=most),
             "body",
         )
 

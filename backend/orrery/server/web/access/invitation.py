@@ -9,24 +9,18 @@ from orrery.system.addresses import InterfaceAddress
 
 LOCAL_ONLY = localized(
     "Other devices cannot connect, because the server listens only on this computer: start it with --host 0.0.0.0.",
-    "서버가 이 컴퓨터의 접속만 받고 있어 다른 기기에서 접속할 수 없습니다. --host 0.0.0.0 옵션으로 다시 시작하세요.",
 )
 OFFLINE = localized(
     "Other devices cannot connect, because this computer is not on a network: join the same Wi-Fi as your class.",
-    "이 컴퓨터가 네트워크에 연결되어 있지 않아 다른 기기에서 접속할 수 없습니다. 학생들과 같은 Wi-Fi에 연결하세요.",
 )
 ISOLATED = {
     "wsl": localized(
         "Other devices cannot reach WSL 2's private network. Start Orrery in PowerShell instead, or set "
         "networkingMode=mirrored in .wslconfig, restart WSL, and allow the port in the Hyper-V firewall.",
-        "다른 기기에서는 WSL 2의 내부 네트워크에 접속할 수 없습니다. Orrery를 PowerShell에서 시작하세요. WSL을 쓰려면 "
-        ".wslconfig에 networkingMode=mirrored를 설정하고 WSL을 다시 시작한 뒤 Hyper-V 방화벽에서 포트를 허용하세요.",
     ),
     "container": localized(
         "Orrery is running in a container, so it does not know your computer's address. To let other devices connect, "
         "publish the port, and start it with 'serve --class --demo --allow-host YOUR_IP_ADDRESS'.",
-        "Orrery가 컨테이너 안에서 실행 중이라 이 컴퓨터의 주소를 알 수 없습니다. 다른 기기에서 접속하려면 포트를 "
-        "공개하고 'serve --class --demo --allow-host 내_IP_주소'로 시작하세요.",
     ),
 }
 

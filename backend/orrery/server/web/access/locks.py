@@ -10,10 +10,7 @@ from orrery.server.web.access.branch_limits import owner_for
 from orrery.server.web.access.people import Person
 from orrery.server.web.routes import CHANGE, CLOCK, READ, RouteRule
 
-OF_ANOTHER = localized(
-    "this is another student's exercise: open your own under Exercises",
-    "다른 학생의 실습입니다. 실습 목록에서 내 실습을 여세요.",
-)
+OF_ANOTHER = localized("this is another student's exercise: open your own under Exercises")
 
 
 class Locks:

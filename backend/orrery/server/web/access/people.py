@@ -232,10 +232,7 @@ class People:
     def check_code(self, person: Person) -> None:
         """Raises Refusal for somebody who is not in the class list, if there is one."""
         if self.needs_code(person):
-            raise Refusal(403, localized(
-                "enter your personal code first: you can get it from your lecturer",
-                "먼저 개인 코드를 입력하세요. 코드는 강사에게 받을 수 있습니다.",
-            ), "code")
+            raise Refusal(403, localized("enter your personal code first: you can get it from your lecturer"), "code")
 
     def sign_in(self, token: str, code: str, address: str) -> str | None:
         """The device's new token; None if the code is wrong. With a code that nobody has used, the student keeps what
@@ -261,9 +258,7 @@ class People:
     def replace_code(self, student_id: str) -> None:
         """Signs out the student's devices, and closes their terminals. Raises ValueError."""
         if (old := self.listed.get(student_id)) is None:
-            raise ValueError(localized(
-                "the class list has no student '{id}'", "수강생 명단에 없는 학번입니다: {id}", id=student_id
-            ))
+            raise ValueError(localized("the class list has no student '{id}'", id=student_id))
         self._forget(old)
         new = self.listed[student_id] = self._kept[old.id] = copy(old)
         new.code, new.sockets, new.sign_outs = _new_code(), 0, old.sign_outs + 1

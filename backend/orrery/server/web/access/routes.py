@@ -43,7 +43,7 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
         offered, _ = addresses_for_others(request, person_of(request))
         chosen = next((each.url for each in offered if address in ("", each.url)), None)
         if chosen is None:
-            raise Refusal(404, localized("other machines cannot connect", "다른 기기에서 접속할 수 없습니다."))
+            raise Refusal(404, localized("other machines cannot connect"))
         return Response(qr_code(chosen), media_type="image/svg+xml; charset=utf-8")
 
     @api.post("/access/presenter")
@@ -58,10 +58,7 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
             note(person, "the secret was wrong")
             raise Refusal(
                 403,
-                localized(
-                    "this private address is no longer valid; the server's terminal shows the latest one",
-                    "더 이상 쓸 수 없는 발표자 주소입니다. 최신 주소는 서버 터미널에 있습니다.",
-                ),
+                localized("this private address is no longer valid; the server's terminal shows the latest one"),
                 "secret",
             )
         people.leave(token_of(request))
@@ -78,7 +75,6 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
         if token is None:
             raise Refusal(403, localized(
                 "this code is not valid for this class: check its 12 letters, or ask your lecturer",
-                "이 수업의 코드가 아닙니다. 영문 12자를 확인하거나 강사에게 문의하세요.",
             ), "code")
         give_token(request, response, token)
         return view(request, people.find(token, ""))

@@ -14,5 +14,4 @@ def check_secret_values(request: Request, branch: Branch) -> None:
     if "include" in request.query_params.getlist("secrets") and branch.owner != owner_for(person_of(request)):
         raise Refusal(403, localized(
             "only the person who supplied the values of these Secrets can include them: share the run without them",
-            "Secret 값은 그 값을 입력한 사람만 포함할 수 있습니다. 값을 빼고 공유하세요.",
         ), "secrets")

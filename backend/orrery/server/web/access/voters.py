@@ -51,10 +51,7 @@ class Voters:
         self._people.check_code(person_of(request))
         if voter := self.find(request):
             return voter
-        raise Refusal(403, localized(
-            "voting requires a cookie: allow cookies for this page and reload it",
-            "투표하려면 쿠키가 필요합니다. 이 페이지의 쿠키를 허용하고 새로 고치세요.",
-        ))
+        raise Refusal(403, localized("voting requires a cookie: allow cookies for this page and reload it"))
 
     def _token_in(self, cookie: str) -> str:
         """A cookie without a signature is valid if it has a vote in the lesson, as those of earlier releases do."""

@@ -19,14 +19,8 @@ from orrery.system.python import python_command
 JSON_LINES = "application/x-ndjson"
 MOST_AT_ONCE = 2  # a check, and the run for one of its failures
 WAITS_S = 5  # for a check that its page has just given up
-_BUSY = localized(
-    "This server is busy with other checks; try again when they have finished.",
-    "이 서버가 다른 검사를 하고 있습니다. 끝난 뒤에 다시 시도하세요.",
-)
-_NEEDS_WSL = localized(
-    "The check is not available on Windows: run Orrery in WSL ('wsl --install') to use it.",
-    "Windows에서는 검사를 지원하지 않으니 WSL('wsl --install')에서 Orrery를 실행하세요.",
-)
+_BUSY = localized("This server is busy with other checks; try again when they have finished.")
+_NEEDS_WSL = localized("The check is not available on Windows: run Orrery in WSL ('wsl --install') to use it.")
 
 
 def refusal() -> str:

@@ -42,7 +42,6 @@ async def ask_run(branch: Branch, request: Request, path: str, body: bytes) -> R
     except RunLost:
         raise Refusal(503, localized(
             "the run was interrupted before it could respond; once it resumes, check whether your request took effect",
-            "응답하기 전에 실행이 중단되었습니다. 실행이 이어지면 작업이 반영되었는지 확인하세요.",
         )) from None
     except RunCallFailed as error:
         raise Refusal(503, cannot_answer(error)) from None

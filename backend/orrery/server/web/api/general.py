@@ -47,9 +47,7 @@ def add(api: APIRouter, manager: RunManager) -> None:
         if len(waiting) >= MAX_WAITING:
             raise Refusal(
                 503,
-                localized(
-                    "too many requests at once; try again in a moment", "요청이 너무 많습니다. 잠시 뒤 다시 시도하세요."
-                ),
+                localized("too many requests at once; try again in a moment"),
             )
         waiting.append(request)
         try:

@@ -77,10 +77,6 @@ def _read(folder: Path, number: int, packs: bool) -> tuple[bytes, dict[str, str]
             pass
     raise Refusal(
         404,
-        localized(
-            "chapter {number} is no longer stored or has not started yet",
-            "기록의 {number}번째 장은 지워졌거나 아직 시작되지 않았습니다.",
-            number=number,
-        ),
+        localized("chapter {number} is no longer stored or has not started yet", number=number),
         "number",
     )

@@ -30,7 +30,7 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
         """
         sections = Outline(await asyncio.to_thread(lessons.library.find, asked.id)).all_sections
         if asked.section >= len(sections):
-            missing = localized("the lesson has no such section", "수업에 그런 구간이 없습니다.")
+            missing = localized("the lesson has no such section")
             raise Refusal(404, missing, "section")
         section, seed = sections[asked.section], manager.seed
         opened.append(await manager.begin_branch(seed, section.config(), section.title.en[:80], scene_name=OF_A_LESSON))

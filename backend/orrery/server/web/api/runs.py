@@ -31,10 +31,7 @@ def add(api: APIRouter, manager: RunManager) -> None:
         404: There is no such run.
         """
         if manager.store.is_attempt(request.id):
-            raise ValueError(localized(
-                "this run is an exercise attempt: the student can open it under Exercises",
-                "이 실행은 학생의 실습입니다. 그 학생이 실습 목록에서 열 수 있습니다.",
-            ))
+            raise ValueError(localized("this run is an exercise attempt: the student can open it under Exercises"))
         try:
             if request.action == "open":
                 manager.open_stored(request.id)

@@ -30,9 +30,7 @@ class ExtendedKeys(Keys):
 
 def one_of(model: BaseModel, *keys: str) -> None:
     if sum(getattr(model, key) is not None for key in keys) != 1:
-        raise ValueError(localized(
-            "write exactly one of these keys: {keys}", "다음 키 중 하나만 쓰세요: {keys}", keys=[*map(to_camel, keys)]
-        ))
+        raise ValueError(localized("write exactly one of these keys: {keys}", keys=[*map(to_camel, keys)]))
 
 
 def schema_of_one(*keys: str) -> dict[str, Any]:
@@ -51,7 +49,7 @@ class Translations(Keys):
     @model_validator(mode="after")
     def _has_one(self) -> Self:
         if not self.en and not self.ko:
-            raise ValueError(localized("text must have an 'en' or 'ko' version", "글에는 en이나 ko가 있어야 합니다"))
+            raise ValueError(localized("text must have an 'en' or 'ko' version"))
         return self
 
 
@@ -74,9 +72,7 @@ def in_both(text: Text | None) -> Words:
 def as_localized(text: Text) -> LocalizedText:
     """A localized text without parts, so that braces stay as they are."""
     words = in_both(text)
-    found = LocalizedText(words.en)
-    found.form, found.korean, found.parts = words.en, words.ko, {}
-    return found
+    return LocalizedText.of(words.en, words.ko)
 
 
 class Scaling(Keys):

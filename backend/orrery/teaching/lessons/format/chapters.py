@@ -58,21 +58,13 @@ class ChapterStep(Keys):
     @model_validator(mode="after")
     def _has_task_or_none(self) -> Self:
         if (self.task is None) != (self.until is None):
-            raise ValueError(localized(
-                "'task' and 'until' must be used together", "'task'와 'until'은 함께 써야 합니다",
-            ))
+            raise ValueError(localized("'task' and 'until' must be used together"))
         if self.task is None and (keys := [key for key in _OF_A_TASK if getattr(self, key)]):
-            raise ValueError(localized("'{key}' needs a 'task'", "'{key}' 키에는 'task'가 필요합니다", key=keys[0]))
+            raise ValueError(localized("'{key}' needs a 'task'", key=keys[0]))
         if any(action.wait is not None or action.expect is not None for action in self.do):
-            raise ValueError(localized(
-                "in a chapter, the actions in 'do' cannot wait: put the condition in 'begins'",
-                "장의 단계는 'do'에서 기다릴 수 없습니다. 조건은 'begins'에 쓰세요",
-            ))
+            raise ValueError(localized("in a chapter, the actions in 'do' cannot wait: put the condition in 'begins'"))
         if sum(action.run is not None for action in self.do) > 1:
-            raise ValueError(localized(
-                "a chapter step can have only one 'run': separate its commands with semicolons",
-                "장의 단계에는 'run'을 하나만 쓸 수 있습니다. 명령을 ;로 이으세요",
-            ))
+            raise ValueError(localized("a chapter step can have only one 'run': separate its commands with semicolons"))
         return self
 
     @property
@@ -95,6 +87,6 @@ class GlossaryTerm(Keys):
         if any(len(each) > LONGEST_SKETCH or each.count("(") != each.count(")") for each in (both.en, both.ko)):
             raise ValueError(localized(
                 "a sketch can have at most {most} characters, and its parentheses must be balanced",
-                "스케치는 {most}자까지이고 괄호는 짝이 맞아야 합니다", most=LONGEST_SKETCH,
+                most=LONGEST_SKETCH,
             ))
         return self

@@ -104,19 +104,12 @@ class Exercise(ExtendedKeys):
     @model_validator(mode="after")
     def _has_goals_or_steps(self) -> Self:
         if not self.graded:
-            raise ValueError(localized(
-                "an exercise needs 'goals'; a chapter needs 'steps' with at least one 'task'",
-                "실습에는 'goals'가 필요합니다. 장이라면 'steps'에 'task'가 하나 이상 있어야 합니다",
-            ))
+            raise ValueError(localized("an exercise needs 'goals'; a chapter needs 'steps' with at least one 'task'"))
         if self.steps and self.steps[0].do:
-            raise ValueError(localized(
-                "the first step cannot have 'do': write these actions in 'start'",
-                "첫 단계에는 'do'를 쓸 수 없습니다. 그 동작은 'start'에 쓰세요",
-            ))
+            raise ValueError(localized("the first step cannot have 'do': write these actions in 'start'"))
         if self.steps and (keys := [key for key in _NOT_WITH_STEPS if getattr(self, key)]):
             raise ValueError(localized(
-                "a chapter cannot have '{key}': put the task, hints and solution in each step",
-                "장에는 '{key}' 키를 쓸 수 없습니다. 과제, 힌트, 풀이는 단계마다 씁니다", key=keys[0],
+                "a chapter cannot have '{key}': put the task, hints and solution in each step", key=keys[0],
             ))
         return self
 

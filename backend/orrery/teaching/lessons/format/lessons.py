@@ -98,7 +98,6 @@ class LessonTable(ExtendedKeys):
             if len(row.reasons) not in (0, len(self.columns)):
                 raise ValueError(localized(
                     "row {number} needs one entry in 'reasons' for each column ({count} in total)",
-                    "{number}번째 행의 'reasons'에는 열마다 하나씩, 모두 {count}개의 항목이 필요합니다",
                     number=number, count=len(self.columns),
                 ))
         return self
@@ -133,10 +132,7 @@ class LessonStep(Shown, ExtendedKeys):
     @model_validator(mode="after")
     def _is_one_kind(self) -> Self:
         if self.scene is None and self.say is None and self.exercise is None:
-            raise ValueError(localized(
-                "a step needs a caption in 'say', a 'scene' or an 'exercise'",
-                "단계에는 자막인 'say'나 'scene', 'exercise' 중 하나가 필요합니다",
-            ))
+            raise ValueError(localized("a step needs a caption in 'say', a 'scene' or an 'exercise'"))
         one_of(self, "scene", "say", "exercise")
         if self.question is not None and self.table is not None:
             one_of(self, "question", "table")

@@ -23,11 +23,11 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     objects = run.projections.objects
     definitions = objects.all_of(CUSTOMRESOURCEDEFINITIONS)[-MOST:]
     services = [each for each in objects.all_of(APISERVICES) if dig(each.document, "spec", "service")][-MOST:]
-    handlers = {BUILT_IN: Box(id=BUILT_IN, title=localized("Built-in kinds", "내장 종류"), faint=BUILT_IN not in calls)}
+    handlers = {BUILT_IN: Box(id=BUILT_IN, title=localized("Built-in kinds"), faint=BUILT_IN not in calls)}
     handlers |= {_group_of(each): _definition(each, calls.get(_group_of(each)), asked) for each in definitions}
     handlers |= {_group_of(each): _api_service(each) for each in services}
     for group in [group for group, call in calls.items() if group not in handlers and call.code == 404][-1:]:
-        unknown = localized("unknown", "알 수 없음")
+        unknown = localized("unknown")
         handlers[group] = Box(id=group, title=shortened(group, 30), state=unknown, tone="bad", missing=True)
     servers = [(_group_of(each), _server(run, each)) for each in services]
     arrows = [
@@ -151,11 +151,10 @@ def _etcd(run: PictureRun, definitions: list[Stored], calls: Mapping[str, ApiCal
 
 
 PICTURE = Picture(
-    localized("API groups", "API 그룹"),
+    localized("API groups"),
     localized(
         "See whether each kind of object is built in, added by a CustomResourceDefinition or provided by an extension "
         "server.",
-        "어느 종류의 요청을 API 서버, CustomResourceDefinition, Pod의 서버 중 누가 처리하는지 보여 줍니다.",
     ),
     _draw,
 )

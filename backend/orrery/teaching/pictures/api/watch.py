@@ -25,10 +25,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     path = asked.one("path") or next((call.request.path for call in reversed(known)), "")
     calls = [call for call in known if call.request.path == path]
     if not calls:
-        raise NothingToDraw(localized(
-            "No client is listing or watching objects. Type: kubectl get pods --watch",
-            "목록을 읽거나 watch하는 클라이언트가 없습니다. kubectl get pods --watch를 입력하세요.",
-        ))
+        raise NothingToDraw(localized("No client is listing or watching objects. Type: kubectl get pods --watch"))
     users = asked.all("user")[:2] or list(dict.fromkeys(call.user for call in reversed(calls)))[:2]
     by_user = {user: [call for call in calls if call.user == user] for user in users}
     first = set(next((_listed(call) or () for call in calls if not call.is_watch), ()))
@@ -41,7 +38,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     server = Border(
         id=SERVER, title=role_name("kube-apiserver"), tone="blue", items=(*on_server, *_lost(run, asked.since_ns)))
     clients = [
-        Border(id=f"user:{user}", title=shortened(user, 20), state=localized("cache", "캐시"),
+        Border(id=f"user:{user}", title=shortened(user, 20), state=localized("cache"),
                items=_objects(f"user:{user}", _cache(own), first, stored, deleted[user]))
         for user, own in by_user.items()
     ]
@@ -49,7 +46,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     messages.sort(key=lambda message: message[0].id)
     arrows = _counted([arrow for event, arrow in messages if event.time_ns >= asked.since_ns])
     arrows += tuple(
-        Arrow(source=SERVER, target=client.id, label=localized("watch\nno events", "watch\n이벤트 없음"),
+        Arrow(source=SERVER, target=client.id, label=localized("watch\nno events"),
               tone="teal", dashed=True, head=False)
         for client, own in zip(clients, by_user.values(), strict=True)
         if own and _is_open(own[-1]) and all(client.id not in (arrow.source, arrow.target) for arrow in arrows)
@@ -82,11 +79,11 @@ def _messages(client: str, calls: list[ApiCall]) -> Iterator[Message]:
     for call in calls:
         if not call.is_watch:
             assert call.answer is not None
-            label: str = localized("whole list\n{size}", "전체 목록\n{size}", size=_size(call.result))
+            label: str = localized("whole list\n{size}", size=_size(call.result))
             yield call.answer, Arrow(source=SERVER, target=client, label=label, tone="blue", thick=True)
             continue
         version = shortened(call.request.query.get("resourceVersion", ""), 12)
-        label = localized("watch from\nrv\u00a0{version}", "rv\u00a0{version}부터\nwatch", version=version)
+        label = localized("watch from\nrv\u00a0{version}", version=version)
         yield call.sent, Arrow(source=client, target=SERVER, label=label if version else "watch", tone="teal")
         if call.answer is not None and call.code >= 400:
             yield call.answer, Arrow(source=SERVER, target=client, label=call.status, tone="bad", refused=True)
@@ -112,8 +109,8 @@ def _lost(run: PictureRun, since_ns: int) -> tuple[Box, ...]:
     if not any(event.source.endswith("/kube-apiserver") and event.incarnation > 1 for event in starts):
         return ()
     return (Box(
-        id="past", title=localized("Past events", "지난 이벤트"), symbol="clock", tone="bad", missing=True,
-        removed=True, state=localized("lost on restart", "재시작으로 소실"),
+        id="past", title=localized("Past events"), symbol="clock", tone="bad", missing=True,
+        removed=True, state=localized("lost on restart"),
     ),)
 
 
@@ -154,15 +151,15 @@ def _objects(holder: str, names: list[str], first: set[str], stored: list[str], 
 
     own = [
         *(named(name, tone="green") for name in names if name not in first and name in stored),
-        *(named(name, tone="wait", state=localized("available", "남아 있음")) for name in names if name not in stored),
+        *(named(name, tone="wait", state=localized("available")) for name in names if name not in stored),
         *(named(name, tone="bad", state=shared_words.MISSING, missing=True) for name in stored if name not in names),
         *(named(name, tone="bad", state=shared_words.DELETED, missing=True, removed=True)
           for name in dict.fromkeys(deleted) if name not in stored and name not in names),
     ][:MOST_NAMED]
     count = len(names) - sum(not box.missing for box in own)
-    title = localized("Objects: {count}", "오브젝트 {count}개", count=count)
+    title = localized("Objects: {count}", count=count)
     if own:
-        title = localized("Others: {count}", "그 외 {count}개", count=count)
+        title = localized("Others: {count}", count=count)
     rest = Box(id=f"{holder} objects", title=title, symbol="layers", tone="blue", stack=count)
     return rest, *own
 
@@ -173,8 +170,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Watching and polling", "watch와 폴링"),
-    localized("See how clients keep their copy of a collection up to date.",
-              "클라이언트가 오브젝트 목록의 사본을 어떻게 최신으로 유지하는지 보여 줍니다."),
+    localized("Watching and polling"),
+    localized("See how clients keep their copy of a collection up to date."),
     _draw, _subjects,
 )

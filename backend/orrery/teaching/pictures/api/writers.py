@@ -79,8 +79,8 @@ def _person(user: str, calls: list[ApiCall], stored: Stored | None) -> tuple[Box
         return (person,)
     is_current = version == f"rv {stored.revision}"
     return person, Box(
-        id=f"copy:{user}", kind=localized("Copy", "사본"), title=version, symbol="file",
-        tone="blue" if is_current else "wait", state="" if is_current else localized("outdated", "이전 버전"),
+        id=f"copy:{user}", kind=localized("Copy"), title=version, symbol="file",
+        tone="blue" if is_current else "wait", state="" if is_current else localized("outdated"),
     )
 
 
@@ -128,8 +128,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Writers", "쓰기와 resourceVersion"),
-    localized("See who read or wrote an object and which resourceVersion they used.",
-              "누가 어느 resourceVersion으로 오브젝트를 읽고 썼는지 보여 줍니다."),
+    localized("Writers"),
+    localized("See who read or wrote an object and which resourceVersion they used."),
     _draw, _subjects,
 )

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from orrery.kernel import localized
+from orrery.kernel import localized, localized_as
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS, SERVICES
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
@@ -55,7 +55,7 @@ def _audit(run: PictureRun) -> Effect:
     counts = {server: len(run.kernel.process(server).disk.records(path)) for server in servers}
     return path, [
         Box(id=f"log of {server}", kind=server.partition("/")[0], title=path.rpartition("/")[2], symbol="file",
-            tone="blue", state=localized("{count} entries", "{count}건", count=count))
+            tone="blue", state=localized("{count} entries", count=count))
         for server, count in counts.items()
     ]
 
@@ -79,7 +79,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     things = [box for _, box in made]
     if "kubernetesVersion" in wanted and (kubelets := _components(run, "kubelet")):
         things.append(Box(id="kubelets", title="kubelet", symbol="kubelet", stack=len(kubelets), tone="orange",
-                          state=localized("installed separately", "따로 설치")))
+                          state=localized("installed separately")))
     return figure(Graph(
         columns=((Border(id="file", title="ClusterConfiguration", items=lines),), tuple(things)),
         arrows=tuple(Arrow(source=name, target=box.id, tone="violet") for name, box in made),
@@ -87,8 +87,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 
 PICTURE = Picture(
-    localized("Configuration", "클러스터 설정"),
-    localized("See how each configuration setting affects the cluster.",
-              "클러스터 설정의 각 항목이 무엇을 만들었는지 보여 줍니다."),
+    localized_as("title of a picture", "Configuration"),
+    localized("See how each configuration setting affects the cluster."),
     _draw, lambda run: [(f"setting:{name}", name) for name in SETTINGS],
 )

@@ -25,18 +25,17 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if not turns:
         raise NothingToDraw(localized(
             "No controller has needed to act recently. Run a Deployment or delete one of its Pods.",
-            "최근에 동작한 컨트롤러가 없습니다. Deployment를 실행하거나 그 Pod를 하나 지우세요.",
         ))
     turn = turns[-1]
     said = [tuple(Line(text=localize(text, MOST_LETTERS)) for text in texts)
             for texts in ([turn.observed], [turn.difference], turn.actions[:MOST_ACTIONS])]
     steps = (
-        Box(id="observe", title=localized("Observe", "관찰"), tone="teal", lines=said[0]),
-        Box(id="compare", title=localized("Compare", "비교"), tone="orange", lines=said[1]),
-        Box(id="act", title=localized("Act", "실행"), tone="blue", lines=said[2]),
+        Box(id="observe", title=localized("Observe"), tone="teal", lines=said[0]),
+        Box(id="compare", title=localized("Compare"), tone="orange", lines=said[1]),
+        Box(id="act", title=localized("Act"), tone="blue", lines=said[2]),
     )
     loop = Border(
-        id="loop", title=localized("{name} controller", "{name} 컨트롤러", name=turn.controller), items=steps,
+        id="loop", title=localized("{name} controller", name=turn.controller), items=steps,
         note=shortened(turn.key, 40), address=f"component:{turn.source}",
     )
     api = Box(id="api", title=role_name("kube-apiserver"), symbol="kube-apiserver", tone="blue")
@@ -74,11 +73,10 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Control loop", "제어 루프"),
+    localized("Control loop"),
     localized(
         "See what a controller last observed, how that differed from the desired state, and how the controller "
         "reacted.",
-        "컨트롤러가 마지막으로 본 것, 원하는 상태와의 차이, 그리고 한 일을 보여 줍니다.",
     ),
     _draw, _subjects,
 )

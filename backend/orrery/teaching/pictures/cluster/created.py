@@ -24,18 +24,18 @@ def _control_plane(run: PictureRun) -> Border:
         return _box(box_id, role_name(name), name, f"{count} × {version}", *details, stack=count)
 
     def listens(name: str) -> str:
-        return localized("listens on {address}", "{address}에서 수신", address=config.bind_address(name))
+        return localized("listens on {address}", address=config.bind_address(name))
 
-    return Border(id="control-plane", title=localized("Control plane", "컨트롤 플레인"), per_row=2, items=(
+    return Border(id="control-plane", title=localized("Control plane"), per_row=2, items=(
         _box("balancer", role_name("load-balancer"), "load-balancer", f"{config.endpoint.host}:{config.endpoint.port}",
              config.load_balancer.ip),
         role("api", "kube-apiserver"),
-        _box("certificate", localized("Certificate SANs", "인증서 SAN"), "certificate",
+        _box("certificate", localized("Certificate SANs"), "certificate",
              *(config.cert_sans or [config.endpoint.host])),
-        _box("audit", localized("Audit log", "감사 로그"), "file", audit.path, localized(
-            "{size} MiB × {files}, {days} days", "{size} MiB × {files}, {days}일",
+        _box("audit", localized("Audit log"), "file", audit.path, localized(
+            "{size} MiB × {files}, {days} days",
             size=audit.max_size_mib, files=audit.max_backups, days=audit.max_age_days,
-        ), localized("{count} entries so far", "지금까지 {count}건", count=entries)),
+        ), localized("{count} entries so far", count=entries)),
         role("manager", "kube-controller-manager", listens("kube-controller-manager")),
         role("scheduler", "kube-scheduler", listens("kube-scheduler")),
     ))
@@ -49,7 +49,7 @@ def _etcd(run: PictureRun) -> Border:
         )
         for at, host in enumerate(run.cluster.config.etcd_hosts)
     ]
-    client = _box("client-certificate", "mTLS", "lock", localized("paths not simulated", "경로는 시뮬레이션 안 함"))
+    client = _box("client-certificate", "mTLS", "lock", localized("paths not simulated"))
     return Border(id="etcd", title="etcd", per_row=4, items=(*members, client))
 
 
@@ -60,7 +60,7 @@ def _workers(run: PictureRun) -> Border:
     version = dig(first.document, "status", "nodeInfo", "kubeletVersion", default="") if first else ""
     block = f"{first.name}: {dig(first.document, 'spec', 'podCIDR', default='')}" if first else ""
     services = [f"{each.name}: {dig(each.document, 'spec', 'clusterIP')}" for each in objects.all_of(SERVICES)]
-    return Border(id="workers", title=localized("Workers", "워커"), per_row=3, items=(
+    return Border(id="workers", title=localized("Workers"), per_row=3, items=(
         _box("nodes", "kubelet", "kubelet", f"{len(nodes)} × {version}", stack=len(nodes)),
         _box("services", "Service IP", "globe", *services[:2]),
         _box("pods", "Pod IP", "layers", block),

@@ -17,23 +17,23 @@ from orrery.teaching.pictures.things import role_name, short_name
 
 MOST_EVENTS = 20_000
 CLIENT, API, ETCD, SCHEDULER, KUBELET, RUNTIME = "client", "kube-apiserver", "etcd", "kube-scheduler", "kubelet", "cri"
-STORE = localized("store", "저장")
+STORE = localized("store")
 # By the lecture's numbers: sender, receiver, protocol and label.
 MESSAGES: dict[int, tuple[str, str, Tone, str]] = {
-    1: (CLIENT, API, "blue", localized("create Pod", "Pod 생성")),
-    2: (API, API, "blue", localized("authorized", "인증, 권한 확인")),
+    1: (CLIENT, API, "blue", localized("create Pod")),
+    2: (API, API, "blue", localized("authorized")),
     3: (API, ETCD, "green", STORE),
     4: (ETCD, API, "green", STORED),
     5: (API, CLIENT, "blue", "201 Created"),
     6: (SCHEDULER, API, "teal", shared_words.OPEN_WATCH),
-    7: (API, SCHEDULER, "teal", localized("new Pod", "새 Pod")),
+    7: (API, SCHEDULER, "teal", localized("new Pod")),
     8: (SCHEDULER, SCHEDULER, "blue", ""),  # the node that it selected
-    9: (SCHEDULER, API, "blue", localized("bind", "바인딩")),
+    9: (SCHEDULER, API, "blue", localized("bind")),
     10: (API, ETCD, "green", STORE),
     11: (KUBELET, API, "teal", shared_words.OPEN_WATCH),
-    12: (API, KUBELET, "teal", localized("assigned Pod", "배정된 Pod")),
-    13: (KUBELET, RUNTIME, "orange", localized("create", "생성")),
-    14: (RUNTIME, KUBELET, "orange", localized("started", "시작됨")),
+    12: (API, KUBELET, "teal", localized("assigned Pod")),
+    13: (KUBELET, RUNTIME, "orange", localized("create")),
+    14: (RUNTIME, KUBELET, "orange", localized("started")),
     15: (KUBELET, API, "blue", "Running"),
     16: (API, ETCD, "green", STORE),
 }
@@ -47,9 +47,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         creations.feed(event)
     steps = creations.steps(f"{pods[0].namespace}/{pods[0].name}") if pods else {}
     if not steps:
-        raise NothingToDraw(localized(
-            "No Pod has been created recently. Create one.", "최근에 만든 Pod가 없습니다. Pod를 하나 만드세요."
-        ))
+        raise NothingToDraw(localized("No Pod has been created recently. Create one."))
     wanted = asked.all("message")
     arrows = tuple(
         Arrow(source=source, target=target, tone=tone, number=number, label=label or steps[number].selected)
@@ -59,7 +57,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     client = component(steps[1].source) if 1 in steps else "kubectl"
     titles = {
         CLIENT: role_name(client), API: role_name(API), ETCD: ETCD, SCHEDULER: role_name(SCHEDULER), KUBELET: KUBELET,
-        RUNTIME: component(steps[13].target) if 13 in steps else localized("Runtime", "런타임"),
+        RUNTIME: component(steps[13].target) if 13 in steps else localized("Runtime"),
     }
     used = {end for arrow in arrows for end in (arrow.source, arrow.target)}
     lanes = tuple(
@@ -80,8 +78,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Pod creation", "Pod 생성 과정"),
-    localized("Follow the sixteen main messages that turn a request into a running container.",
-              "요청부터 컨테이너 실행까지의 주요 메시지 열여섯 개입니다."),
+    localized("Pod creation"),
+    localized("Follow the sixteen main messages that turn a request into a running container."),
     _draw, _subjects,
 )

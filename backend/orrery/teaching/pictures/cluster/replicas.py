@@ -40,7 +40,7 @@ def _behind_balancer(run: PictureRun, servers: list[str], asked: Asked) -> Graph
     arrows = [Arrow(source="kubectl", target="balancer", count=len(calls), tone="blue")] if calls else []
     for server, box in zip(servers, boxes, strict=True):
         if not is_up.get(server, True):
-            label: str = localized("excluded", "제외됨")
+            label: str = localized("excluded")
             arrows.append(Arrow(source="balancer", target=box.id, label=label, tone="bad", refused=True))
         elif answered[server]:
             label = f"{last[server].request.method}: {last[server].status}"
@@ -69,15 +69,15 @@ def _with_lease(run: PictureRun, role: str, replicas: list[str], asked: Asked) -
     boxes, arrows = [], []
     for replica in replicas:
         leads = replica == f"{holder}/{role}"
-        state = shared_words.LEADER if leads else localized("standby", "대기")
+        state = shared_words.LEADER if leads else localized("standby")
         boxes.append(box := _replica(run, replica, state=state, tone="leader" if leads else "unknown"))
         if leads:
             is_down = box.tone == "bad"
-            label = localized("not renewed", "갱신 안 됨") if is_down else localized("renews", "갱신")
+            label = localized("not renewed") if is_down else localized("renews")
             arrows.append(Arrow(source=box.id, target="lease", label=label, tone=box.tone, refused=is_down))
     lease = Box(
         id="lease", kind="Lease", title=holder or "–", symbol="clock", share=left_s / max(duration_s, 1),
-        state=localized("{left} of {all} s left", "{all}초 중 {left}초 남음", left=round(left_s), all=duration_s),
+        state=localized("{left} of {all} s left", left=round(left_s), all=duration_s),
         tone="wait" if arrows and arrows[0].refused else "blue", address=f"object:{stored.id}" if stored else "",
     )
     pods = [
@@ -97,8 +97,7 @@ def _with_lease(run: PictureRun, role: str, replicas: list[str], asked: Asked) -
 
 
 PICTURE = Picture(
-    localized("Control plane replicas", "컨트롤 플레인의 레플리카"),
-    localized("See which replicas are active and which are on standby.",
-              "어느 레플리카가 일하고 어느 레플리카가 대기하는지 보여 줍니다."),
+    localized("Control plane replicas"),
+    localized("See which replicas are active and which are on standby."),
     _draw, lambda run: [(f"role:{role}", role_name(role)) for role in ROLES],
 )

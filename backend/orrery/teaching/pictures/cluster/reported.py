@@ -20,21 +20,18 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     pods = _placed(run)
     pod = next((each for each in pods if uid_of(each) == asked.one("pod")), pods[0] if pods else None)
     if pod is None:
-        raise NothingToDraw(localized(
-            "There are no Pods on the workers. Run a Deployment.",
-            "워커에 배정된 Pod가 없습니다. Deployment를 실행하세요.",
-        ))
+        raise NothingToDraw(localized("There are no Pods on the workers. Run a Deployment."))
     node, name = dig(pod, "spec", "nodeName"), shortened(short_name(name_of(pod)), 24)
     actual, _ = PodProcesses(run.cluster).look(node, name_of(pod), uid_of(pod))
     runs, said_to_run = actual == "running", dig(pod, "status", "phase") == "Running"
     desired = Box(
-        id="desired", kind=localized("desired", "원하는 상태"), title=name, symbol="file", tone="blue",
-        state=localized("should run", "실행해야 함"),
+        id="desired", kind=localized("desired"), title=name, symbol="file", tone="blue",
+        state=localized("should run"),
     )
-    reported = pod_box(pod, id="reported", address="", title=name, kind=localized("reported", "보고된 상태"))
+    reported = pod_box(pod, id="reported", address="", title=name, kind=localized("reported"))
     real = Box(
-        id=f"pod:{uid_of(pod)}", address=f"pod:{uid_of(pod)}", kind=localized("actual", "실제 상태"), title=name,
-        state="Running" if runs else localized("is not running", "실행되지 않음"), tone="ok" if runs else "unknown",
+        id=f"pod:{uid_of(pod)}", address=f"pod:{uid_of(pod)}", kind=localized("actual"), title=name,
+        state="Running" if runs else localized("is not running"), tone="ok" if runs else "unknown",
         missing=not runs,
     )
     delay, is_cut = _link_to(run, node)
@@ -51,13 +48,13 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 def _news(source: Box, target: Box, what: str, delay_s: float, is_cut: bool, *, arrived: bool) -> Arrow:
     if is_cut:
-        label: str = localized("link cut", "링크 끊김")
+        label: str = localized("link cut")
     elif arrived:
         label = what
     elif delay_s:
-        label = localized("{what}: {delay} s late", "{what}: {delay}초 지연", what=what, delay=f"{delay_s:g}")
+        label = localized("{what}: {delay} s late", what=what, delay=f"{delay_s:g}")
     else:
-        label = localized("{what}: not yet", "{what}: 아직", what=what)
+        label = localized("{what}: not yet", what=what)
     return Arrow(
         source=source.id, target=target.id, label=label, tone="bad" if is_cut else "ok" if arrived else "wait",
         dashed=not arrived, refused=is_cut,
@@ -85,8 +82,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Desired, actual, reported", "원하는 상태, 실제 상태, 보고된 상태"),
-    localized("Compare a Pod's actual state on its node with the state known to the API server.",
-              "노드에서 실제로 실행 중인 Pod와 API 서버가 알고 있는 상태를 나란히 보여 줍니다."),
+    localized("Desired, actual, reported"),
+    localized("Compare a Pod's actual state on its node with the state known to the API server."),
     _draw, _subjects,
 )

@@ -28,7 +28,6 @@ def draw(run: PictureRun, asked: Asked) -> Figure:
     if story is None or not story.lines:
         raise NothingToDraw(localized(
             "There is nothing to explain yet. Run a Deployment or break something, then choose a Pod or a node.",
-            "아직 설명할 내용이 없습니다. Deployment를 실행하거나 장애를 낸 뒤 Pod나 노드를 고르세요.",
         ))
     recent = tuple(line for line in story.lines if line.end_ns >= asked.since_ns)
     lines = recent if len(story.lines) > LONG_STORY and len(recent) >= FEWEST_LINES else story.lines
@@ -95,11 +94,10 @@ def _duration(span_ns: int) -> str:
 
 
 PICTURE = Picture(
-    title=localized("Why?", "왜 그럴까요?"),
+    title=localized("Why?"),
     text=localized(
         "See what happened to a Pod, node or Service, or what an action caused. The story shows who did what and how "
         "long it took.",
-        "Pod, 노드, Service, 사용자 동작의 이야기입니다. 누가 무엇을 했고 시간이 어디에 쓰였는지 보여 줍니다.",
     ),
     draw=draw,
     subjects=subjects,

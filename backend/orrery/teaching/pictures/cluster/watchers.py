@@ -30,7 +30,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if request is None:
         raise NothingToDraw(localized(
             "No one has changed an object recently. Run a Deployment or create an object with kubectl.",
-            "최근에 오브젝트를 바꾼 사람이 없습니다. Deployment를 실행하거나 kubectl로 오브젝트를 만드세요.",
         ))
     resource = by_name(request.resource)
     kind = resource.kind if resource is not None else request.resource
@@ -69,8 +68,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Who is notified", "변경을 받는 컴포넌트"),
-    localized("See which components learned of a user's change through their watches.",
-              "사람이 바꾼 오브젝트를 watch로 받은 컴포넌트를 보여 줍니다."),
+    localized("Who is notified"),
+    localized("See which components learned of a user's change through their watches."),
     _draw, _subjects,
 )

@@ -29,8 +29,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     files = backup_files(run, asked) if asked.all("file") else []
     if restore is not None and files:
         source = file_box(files[0])
-        cluster = Border(id="cluster", title=localized("New cluster", "새 클러스터"), items=tuple(boxes.values()))
-        arrows = (Arrow(source=source.id, target=box.id, label=localized("restore", "복원"), tone="violet")
+        cluster = Border(id="cluster", title=localized("New cluster"), items=tuple(boxes.values()))
+        arrows = (Arrow(source=source.id, target=box.id, label=localized("restore"), tone="violet")
                   for box in boxes.values())
         return figure(Graph(columns=((source,), (cluster,)), arrows=tuple(arrows)))
     return figure(_replication(run, members, boxes, key, asked.since_ns))
@@ -63,7 +63,7 @@ def _copy(run: PictureRun, member: EtcdMember, key: str) -> tuple[Line, ...]:
         return ()
     index = next((change.index for change in reversed(run.projections.etcd_activity.changes)
                   if change.revision == kv.mod_revision and change.key == key), 0)
-    entry = Line(text=localized("log entry {index}", "로그 {index}번", index=index), tone="violet")
+    entry = Line(text=localized("log entry {index}", index=index), tone="violet")
     value = "".join(value_lines(kv.value)[:1]) or etcd_state.last_part(key)
     return (*([entry] if index else []), Line(text=value, tone=etcd_state.version_tone(kv.version), mono=True))
 
@@ -75,7 +75,7 @@ def _replication(run: PictureRun, members: list[EtcdMember], boxes: dict[str, Bo
     rest = [box for box in boxes.values() if box not in first]
     arrows = [
         Arrow(source=first[0].id, target=box.id, tone="bad", refused=True) if box.tone == "bad"
-        else Arrow(source=first[0].id, target=box.id, tone="violet", label=localized("replicates", "복제"))
+        else Arrow(source=first[0].id, target=box.id, tone="violet", label=localized("replicates"))
         for box in (rest if first else ())
     ]
     writes = [
@@ -86,7 +86,7 @@ def _replication(run: PictureRun, members: list[EtcdMember], boxes: dict[str, Bo
         return Graph(columns=(tuple(first), tuple(rest)), arrows=tuple(arrows))
     call, _ = writes[-1]
     client, failed = etcd_state.client_box(call.client), call.answer is None and (bool(call.error) or not leader)
-    label = localized("write fails", "쓰기 실패") if failed else shared_words.WRITE
+    label = localized("write fails") if failed else shared_words.WRITE
     arrows.append(Arrow(
         source=client.id, target=first[0].id, label=label, tone="bad" if failed else "green", refused=failed))
     return Graph(columns=((client,), tuple(first), tuple(rest)), arrows=tuple(arrows))
@@ -104,12 +104,12 @@ def _hashes(run: PictureRun, members: list[EtcdMember], since_ns: int) -> Graph:
         boxes.append(Box(
             id=f"component:{member.name}", address=f"component:{member.name}", title=host_of(member.name),
             symbol="etcd", tone="unknown" if found is None else "ok" if agrees else "bad",
-            state=shared_words.NOT_ASKED if found is None else localized("hash", "해시"),
+            state=shared_words.NOT_ASKED if found is None else localized("hash"),
             chips=() if found is None else (Line(text=str(found), mono=True, tone="teal" if agrees else "orange"),),
         ))
     arrows = (
         Arrow(source=left.id, target=right.id, head=False, tone="ok" if left.chips == right.chips else "bad",
-              label=localized("matches", "일치") if left.chips == right.chips else localized("differs", "불일치"))
+              label=localized("matches") if left.chips == right.chips else localized("differs"))
         for left, right in zip(boxes, boxes[1:], strict=False) if left.chips and right.chips
     )
     return Graph(columns=tuple((box,) for box in boxes), arrows=tuple(arrows))
@@ -117,7 +117,7 @@ def _hashes(run: PictureRun, members: list[EtcdMember], since_ns: int) -> Graph:
 
 def _mirror(run: PictureRun, key: str, since_ns: int) -> Graph:
     original, standby = etcd_state.newest_member(run), etcd_state.newest_member(run, standby=True)
-    sides = (_side(original, localized("Original", "원본"), key), _side(standby, localized("Mirror", "미러"), key))
+    sides = (_side(original, localized("Original"), key), _side(standby, localized("Mirror"), key))
     values = [kv and kv.value for each in (original, standby) for kv in [each.machine.store.get(key.encode())]]
     names = [member.name for member in etcd_state.members(run, standby=True)]
     writes = [
@@ -126,10 +126,10 @@ def _mirror(run: PictureRun, key: str, since_ns: int) -> Graph:
     ]
     is_behind = values[0] != values[1]
     is_deleted = bool(key) and values[0] is None
-    label = localized("deletion copied", "삭제도 복사됨") if is_deleted else localized("copied", "복사됨")
+    label = localized("deletion copied") if is_deleted else localized("copied")
     arrow = Arrow(
         source=sides[0].id, target=sides[1].id, tone="wait" if is_behind else "green", dashed=is_behind,
-        label=localized("not copied yet", "아직 복사 전") if is_behind else label,
+        label=localized("not copied yet") if is_behind else label,
     )
     return Graph(columns=tuple((side,) for side in sides), arrows=(arrow,) if writes or arrow.dashed else ())
 
@@ -155,8 +155,7 @@ def _subjects(run: PictureRun) -> list[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Copies in etcd", "etcd의 데이터 사본"),
-    localized("Compare the copies of a key on each etcd member and in a standby etcd cluster.",
-              "etcd의 각 멤버와 대기 etcd에 있는 키를 비교합니다."),
+    localized("Copies in etcd"),
+    localized("Compare the copies of a key on each etcd member and in a standby etcd cluster."),
     _draw, _subjects,
 )

@@ -24,7 +24,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if not calls:
         raise NothingToDraw(localized(
             "There are no recent etcd calls to show. Change an object or type an etcdctl command.",
-            "최근에 etcd를 호출한 적이 없습니다. 오브젝트를 수정하거나 etcdctl 명령을 입력하세요.",
         ))
     raised = (alarm.alarm for member in etcd_state.members(run) if etcd_state.is_running(member)
               for alarm in member.state.alarms.raised())
@@ -52,14 +51,14 @@ def _lane(call: ClientCall) -> str:
 def _arrows(call: ClientCall) -> list[Arrow]:
     name, client = etcd_state.last_part(_key(call)), _lane(call)
     if isinstance(call.request, Range):
-        label = localized("read {name}", "{name} 읽기", name=name)
+        label = localized("read {name}", name=name)
     elif isinstance(etcd_state.writes_of(call.request)[0], DeleteRange):
-        label = localized("delete {name}", "{name} 삭제", name=name)
+        label = localized("delete {name}", name=name)
     else:
-        label = localized("write {name}", "{name} 쓰기", name=name)
+        label = localized("write {name}", name=name)
     refusal = shortened(call.error.rpartition(": ")[2], 50)
     if isinstance(call.answer, TxnResponse) and not call.answer.succeeded:
-        refusal = localized("condition failed", "조건 불일치")
+        refusal = localized("condition failed")
     if refusal:
         return [
             Arrow(source=client, target="etcd", label=label, tone="bad", refused=True),
@@ -70,8 +69,7 @@ def _arrows(call: ClientCall) -> list[Arrow]:
 
 
 PICTURE = Picture(
-    localized("Calls to etcd", "etcd 호출"),
-    localized("See the latest reads and writes that clients sent to etcd, and how etcd responded.",
-              "etcd 클라이언트의 최근 읽기, 쓰기와 그 응답을 보여 줍니다."),
+    localized("Calls to etcd"),
+    localized("See the latest reads and writes that clients sent to etcd, and how etcd responded."),
     _draw, etcd_state.key_subjects,
 )

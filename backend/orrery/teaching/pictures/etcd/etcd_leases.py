@@ -36,10 +36,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     keys = (asked.all("key") or sorted(dict.fromkeys(each.key for each in held)))[:MOST_ROWS]
     held = [each for each in held if each.key in keys]
     if not held:
-        raise NothingToDraw(localized(
-            "No matching lease is being renewed. Type etcdctl lock NAME.",
-            "갱신 중인 리스가 없습니다. etcdctl lock NAME을 입력하세요.",
-        ))
+        raise NothingToDraw(localized("No matching lease is being renewed. Type etcdctl lock NAME."))
 
     def clock(time_ns: int) -> float:
         return max(0, time_ns - start_ns) / SECOND
@@ -54,7 +51,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     stopped = [row for holder in holders if (row := _holder_row(run, holder, clock, start_ns)) is not None]
     high = max(clock(now_ns), SHORTEST_NS / SECOND)
     step = next((step for step in (1, 2, 5, 10, 30, 60) if high / step <= 5), int(high / 4))
-    ticks = tuple(Pin(at=at, label=localized("{at} s", "{at}초", at=at)) for at in range(0, int(high) + 1, step))
+    ticks = tuple(Pin(at=at, label=localized("{at} s", at=at)) for at in range(0, int(high) + 1, step))
     return figure(Bars(rows=(*rows, *stopped[:2]), high=high, ticks=ticks))
 
 
@@ -76,14 +73,10 @@ def _lease_row(key: str, lives: list[LeaseLife], tones: dict[str, Tone], clock: 
         pins += [Pin(at=at, tone="green") for at in renewals]
         if renewals and not (has_expired and len(lives) == 1):
             host = host_of(life.holder)
-            label = localized("{host} renews", "{host} 갱신", host=host) if len(lives) == 1 else host
+            label = localized("{host} renews", host=host) if len(lives) == 1 else host
             pins[-len(renewals)] = Pin(at=renewals[0], tone="green", label=label)
         if has_expired:
-            label = localized(
-                "no renewal for {ttl} s",
-                "{ttl}초간 갱신 없음",
-                ttl=life.ttl_s,
-            ) if life is lives[-1] else ""
+            label = localized("no renewal for {ttl} s", ttl=life.ttl_s) if life is lives[-1] else ""
             stretches.append(Stretch(
                 start=clock(renewed_ns), end=clock(life.ended_ns), label=label, tone="wait", hollow=True))
             pins.append(Pin(at=clock(life.ended_ns), label=shared_words.EXPIRED, tone="bad"))
@@ -113,9 +106,9 @@ def _written_row(
             tone="bad" if is_late else tones.get(call.client, "plain"),
         ))
         if is_late:
-            label = localized("without a lease", "리스 없이 기록")
+            label = localized("without a lease")
             pins.append(Pin(at=clock(call.time_ns), label=label, tone="bad"))
-    return Bar(title=last_part(key), kind=localized("value", "값"), stretches=tuple(stretches), pins=tuple(pins))
+    return Bar(title=last_part(key), kind=localized("value"), stretches=tuple(stretches), pins=tuple(pins))
 
 
 def _holder_row(run: PictureRun, holder: str, clock: Clock, start_ns: int) -> Bar | None:
@@ -138,8 +131,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("etcd leases", "etcd의 리스"),
-    localized("This timeline shows the leases on keys and locks, including who renews them and when they expire.",
-              "리스에 연결된 키와 락을 시간 축에 놓고, 누가 갱신하고 언제 만료되는지 보여 줍니다."),
+    localized("etcd leases"),
+    localized("This timeline shows the leases on keys and locks, including who renews them and when they expire."),
     _draw, _subjects,
 )

@@ -20,7 +20,7 @@ def size_bars(run: PictureRun) -> Bars:
     rules: tuple[Pin, ...] = ()
     if 0 < quota <= high * QUOTA_IN_SIGHT:
         high = max(high, quota)
-        rules = (Pin(at=quota, label=localized("quota {size}", "한도 {size}", size=size_text(quota)), tone="orange"),)
+        rules = (Pin(at=quota, label=localized("quota {size}", size=size_text(quota)), tone="orange"),)
     return Bars(rows=tuple(_row(member, high) for member in running), high=high * 1.03, rules=rules)
 
 
@@ -28,15 +28,15 @@ def _row(member: EtcdMember, high: int) -> Bar:
     store, used, size = member.machine.store, member.state.used_bytes, member.state.size_bytes
     old = store.size_bytes - sum(len(kv.key) + len(kv.value) for kv in etcd_state.stored_under(store, ""))
     parts = (
-        Stretch(start=0, end=used - old, label=localized("data", "데이터"), tone="green"),
-        Stretch(start=used - old, end=used, label=localized("old versions", "이전 버전"), tone="violet"),
+        Stretch(start=0, end=used - old, label=localized("data"), tone="green"),
+        Stretch(start=used - old, end=used, label=localized("old versions"), tone="violet"),
         Stretch(start=used, end=size, label=shared_words.EMPTY, hollow=True),
     )
     alarms = ", ".join(dict.fromkeys(alarm.alarm for alarm in member.state.alarms.raised()))
     alarm = etcd_words.alarm(alarms)
     return Bar(
         title=etcd_state.host_of(member.name), address=f"component:{member.name}",
-        kind=localized("{size} file", "파일 {size}", size=size_text(size)),
+        kind=localized("{size} file", size=size_text(size)),
         stretches=tuple(
             part if part.start == 0 or part.end - part.start > high * LABELLED_SHARE
             else part.model_copy(update={"label": ""})

@@ -34,8 +34,7 @@ def newest_member(run: PictureRun, *, standby: bool = False) -> EtcdMember:
     """The running member that has applied the most."""
     running = [member for member in members(run, standby=standby) if is_running(member)]
     if not running:
-        raise NothingToDraw(localized(
-            "No etcd member is running. Start one.", "실행 중인 etcd 멤버가 없습니다. 멤버를 시작하세요."))
+        raise NothingToDraw(localized("No etcd member is running. Start one."))
     return max(running, key=lambda member: member.machine.store.revision)
 
 

@@ -24,8 +24,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     keys = keys or [each.key for each in run.projections.etcd_activity.changes
                     if each.key in by_key and not asked.subjects and "/events/" not in each.key][-1:]
     if not keys:
-        raise NothingToDraw(localized(
-            "There is no such object in etcd. Create one.", "etcd에 해당 오브젝트가 없습니다. 오브젝트를 만드세요."))
+        raise NothingToDraw(localized("There is no such object in etcd. Create one."))
     store = etcd_state.newest_member(run).machine.store
     sealed = {key: bool((kv := store.get(key.encode())) and encrypted_with(kv.value[:200])) for key in keys}
     requests = {key: _request(run, by_key[key], asked.since_ns) for key in keys}
@@ -34,7 +33,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     server = Box(id="kube-apiserver", title=role_name("kube-apiserver"), symbol="kube-apiserver", tone="blue")
     if any(sealed.values()):
         server = server.model_copy(update={
-            "chips": (Line(text=localized("encryption key", "암호화 키"), tone="violet"),)})
+            "chips": (Line(text=localized("encryption key"), tone="violet"),)})
     if asked.all("watcher") or not any(requests.values()):
         watchers = _watchers(run, by_key[keys[0]], asked.all("watcher"))
         arrows = [Arrow(source=etcd.id, target=server.id, tone="green")]
@@ -48,10 +47,10 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         person = people.setdefault(
             request.user, Box(id=f"user:{request.user}", title=shortened(request.user, 20), symbol="person"))
         reads = request.verb == "get"
-        work = localized("decrypts", "복호화") if reads else localized("encrypts", "암호화")
+        work = localized("decrypts") if reads else localized("encrypts")
         way = [
             Arrow(source=person.id, target=server.id, label=by_key[key].resource.kind, tone="blue"),
-            Arrow(source=server.id, target=box.id, label=work if sealed[key] else localized("unchanged", "그대로"),
+            Arrow(source=server.id, target=box.id, label=work if sealed[key] else localized("unchanged"),
                   tone="violet" if sealed[key] else "green"),
         ]
         arrows += [each.model_copy(update={"source": each.target, "target": each.source}) if reads else each
@@ -71,7 +70,7 @@ def _request(run: PictureRun, stored: Stored, since_ns: int) -> RequestAuthorize
 
 def _stored(key: str, stored: Stored, *, sealed: bool, plain: bool) -> Box:
     """`plain`: say so if it is not encrypted."""
-    state = etcd_words.ENCRYPTED if sealed else localized("plain text", "평문") if plain else ""
+    state = etcd_words.ENCRYPTED if sealed else localized("plain text") if plain else ""
     return Box(
         id=f"key:{key}", kind=stored.resource.kind, title=shortened(stored.name, 24), state=state,
         symbol="lock" if sealed else "file", tone="violet" if sealed else "green",
@@ -96,10 +95,9 @@ def _watchers(run: PictureRun, stored: Stored, names: list[str]) -> tuple[Border
 
 
 PICTURE = Picture(
-    localized("An object's path to etcd", "오브젝트가 etcd로 가는 길"),
+    localized("An object's path to etcd"),
     localized(
         "Follow an object as it is written to etcd and read back. See whether it is encrypted and who is watching it.",
-        "오브젝트가 etcd에 들어가고 나오는 길과 암호화 여부, 누가 watch하는지 보여 줍니다.",
     ),
     _draw,
     lambda run: [each for each in etcd_state.key_subjects(run)

@@ -26,8 +26,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     stored = [etcd_state.text(kv.key) for kv in etcd_state.stored_under(member.machine.store, "")]
     opened = etcd_state.keys_asked(run, asked)[:MOST_OPENED]
     if not stored and not opened:
-        raise NothingToDraw(localized(
-            "etcd has no keys. Start an API server.", "etcd에 키가 없습니다. API 서버를 시작하세요."))
+        raise NothingToDraw(localized("etcd has no keys. Start an API server."))
     counts = Counter(branch for key in stored for branch in _path(key))
     depth = min((len(_path(key)) for key in opened), default=DEPTH)  # the same for all, so that no lines cross
     shown = dict.fromkeys(branch for key in opened for branch in _path(key, depth))
@@ -100,10 +99,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("etcd keys", "etcd의 키"),
-    localized(
-        "Browse etcd's keys as a tree. Open a key to see its value, revision, lease and encryption status.",
-        "키를 트리로 보여 줍니다. 키를 고르면 값, 리비전, 리스, 암호화 여부가 나옵니다.",
-    ),
+    localized("etcd keys"),
+    localized("Browse etcd's keys as a tree. Open a key to see its value, revision, lease and encryption status."),
     _draw, _subjects,
 )

@@ -25,10 +25,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     """Subjects: "part:checksums" adds the checksum of each member's keys."""
     names = [f"{host.name}/etcd" for host in run.cluster.config.etcd_hosts]
     if not names:
-        raise NothingToDraw(localized(
-            "This cluster has no etcd members. Start a cluster with a control plane.",
-            "이 클러스터에는 etcd 멤버가 없습니다. 컨트롤 플레인이 있는 클러스터를 시작하세요.",
-        ))
+        raise NothingToDraw(localized("This cluster has no etcd members. Start a cluster with a control plane."))
     running = {name: part for name in names if (part := _running(run, name)) is not None}
     # The member that has applied most knows the newest membership.
     newest = max(running.values(), key=lambda part: (part.raft.term, part.state.applied_index), default=None)
@@ -48,14 +45,11 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     )
     have, needed = sum(voter in running for voter in voters), majority(len(voters))
     alarms = sorted({alarm.alarm for alarm in newest.state.alarms.raised()}) if newest else []
-    state = localized(
-        "{have} of {size} running, majority: {needed}", "{size}개 중 {have}개 실행 중, 과반: {needed}",
-        have=have, size=len(voters), needed=needed,
-    )
+    state = localized("{have} of {size} running, majority: {needed}", have=have, size=len(voters), needed=needed)
     cluster = Border(
         id="etcd", title="etcd", items=hosts, per_row=min(len(hosts), MOST_IN_A_ROW),
         tone="ok" if have >= needed and not alarms else "bad",
-        state=localized("alarm: {alarms}", "{alarms} 알람", alarms=alarms) if alarms else state,
+        state=localized("alarm: {alarms}", alarms=alarms) if alarms else state,
     )
     leader = newest.raft.leader if newest else ""
     joined = next((
@@ -75,7 +69,7 @@ def _beside_leader(hosts: dict[str, Border], leader: str, joined: str) -> tuple[
     process, disk = hosts[joined].items
     new = hosts[joined].model_copy(update={"items": (
         process.model_copy(update={"added": True}),
-        disk.model_copy(update={"kind": localize(localized("was empty", "비어 있었음"))}),
+        disk.model_copy(update={"kind": localize(localized("was empty"))}),
     )})
     others = [host for name, host in hosts.items() if name not in (leader, joined)]
     return hosts[leader], new, *others
@@ -93,7 +87,7 @@ def _process(name: str, member: EtcdMember | None, *, votes: bool, learns: bool)
     if member is None:
         return Box(**fields, title="etcd", state=shared_words.DOWN, tone="bad")
     if learns:
-        return Box(**fields, title="etcd", state=localized("learner", "러너"), tone="wait")
+        return Box(**fields, title="etcd", state=localized("learner"), tone="wait")
     if member.raft.role.name == "leader":
         return Box(**fields, title="etcd", state=shared_words.LEADER, tone="leader")
     if member.raft.leader:
@@ -111,7 +105,7 @@ def _checksums(running: dict[str, EtcdMember]) -> dict[str, int]:
 
 def _disk(run: PictureRun, name: str, checksums: dict[str, int]) -> Box:
     disk = run.kernel.hosts[name.partition("/")[0]].disk
-    fields: dict[str, Any] = {"id": f"disk:{name}", "title": localized("Disk", "디스크"), "symbol": "disk"}
+    fields: dict[str, Any] = {"id": f"disk:{name}", "title": localized("Disk"), "symbol": "disk"}
     member = run.cluster.parts.get(name)
     directory = member.startup.directory if isinstance(member, EtcdMember) else DATA_DIRECTORY
     if not disk.list(f"{directory}/"):
@@ -119,10 +113,10 @@ def _disk(run: PictureRun, name: str, checksums: dict[str, int]) -> Box:
     if name in checksums:
         agrees = 2 * Counter(checksums.values())[checksums[name]] > len(checksums)
         line = Line(text=f"{checksums[name]:08x}", mono=True, tone="ok" if agrees else "bad")
-        return Box(**fields, state=localized("checksum", "체크섬"), lines=(line,), tone="green" if agrees else "orange")
+        return Box(**fields, state=localized("checksum"), lines=(line,), tone="green" if agrees else "orange")
     if any(path.startswith(directory) for path in disk.damaged):
-        return Box(**fields, state=localized("bit flipped", "비트 손상"), tone="bad", share=1.0)
-    return Box(**fields, state=localized("has data", "데이터 있음"), tone="green", share=1.0)
+        return Box(**fields, state=localized("bit flipped"), tone="bad", share=1.0)
+    return Box(**fields, state=localized("has data"), tone="green", share=1.0)
 
 
 def _with_last_write(run: PictureRun, cluster: Border, since_ns: int) -> Graph:
@@ -133,9 +127,9 @@ def _with_last_write(run: PictureRun, cluster: Border, since_ns: int) -> Graph:
     if not writes:
         return Graph(columns=((cluster,),))
     code = writes[-1].code
-    failure = localized("{code} failed", "{code} 실패", code=code)
+    failure = localized("{code} failed", code=code)
     client = Box(
-        id="write", title=localized("Write", "쓰기"), symbol="person", tone="ok" if code < 400 else "bad",
+        id="write", title=localized("Write"), symbol="person", tone="ok" if code < 400 else "bad",
         state=f"{code} {http_phrase(code)}" if code < 400 else failure,
     )
     arrow = Arrow(source=client.id, target=cluster.id, tone="green" if code < 500 else "bad", refused=code >= 500)
@@ -143,13 +137,12 @@ def _with_last_write(run: PictureRun, cluster: Border, since_ns: int) -> Graph:
 
 
 def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
-    yield "part:disks", localized("Disks", "디스크")
-    yield CHECKSUMS, localized("Checksums", "체크섬")
+    yield "part:disks", localized("Disks")
+    yield CHECKSUMS, localized("Checksums")
 
 
 PICTURE = Picture(
-    localized("etcd members", "etcd 멤버"),
-    localized("See which members are running, what is on their disks, and whether they form a majority.",
-              "어느 멤버가 실행 중이고 디스크에 데이터가 있는지, 과반이 되는지 보여 줍니다."),
+    localized("etcd members"),
+    localized("See which members are running, what is on their disks, and whether they form a majority."),
     _draw, _subjects,
 )

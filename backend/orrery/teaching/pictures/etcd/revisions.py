@@ -41,7 +41,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         copy, name = standby.machine.store, etcd_state.host_of(standby.name)
         panels.append(Panel(body=_on_one_line(name, copy, [_key_row(run, copy, key, None) for key in keys], None)))
     if "size" in parts or not asked.subjects:
-        panels.append(Panel(body=size_bars(run), title=localized("Database files", "데이터베이스 파일")))
+        panels.append(Panel(body=size_bars(run), title=localized("Database files")))
     return figure(*panels)
 
 
@@ -49,10 +49,10 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 
 def _store_row(name: str, store: MvccStore, restore: ClusterRestore | None) -> Bar:
-    end, history = store.revision + 1, localized("revisions", "리비전")
+    end, history = store.revision + 1, localized("revisions")
     if restore is not None:
         lost = Stretch(start=restore.kept + 1, end=restore.reached + 1, label=etcd_words.LOST, tone="bad")
-        stretches = [Stretch(start=0, end=restore.kept + 1, label=localized("restored", "복원됨"), tone="green")]
+        stretches = [Stretch(start=0, end=restore.kept + 1, label=localized("restored"), tone="green")]
         new = Stretch(start=restore.revision + 1, end=end, label=shared_words.NEW, tone="teal")
         if restore.revision > restore.reached:
             skipped = f"+{restore.revision - restore.kept:,}"
@@ -61,8 +61,8 @@ def _store_row(name: str, store: MvccStore, restore: ClusterRestore | None) -> B
     if store.compacted <= 0:
         return Bar(title=name, stretches=(Stretch(start=0, end=end, label=history, tone="green"),))
     return Bar(title=name, stretches=(
-        Stretch(start=0, end=store.compacted, label=localized("compacted", "압축됨"), hollow=True),
-        Stretch(start=store.compacted, end=end, label=localized("kept", "보관"), tone="green"),
+        Stretch(start=0, end=store.compacted, label=localized("compacted"), hollow=True),
+        Stretch(start=store.compacted, end=end, label=localized("kept"), tone="green"),
     ))
 
 
@@ -70,7 +70,7 @@ def _file_row(file: BackupFile) -> Bar:
     contents, name = file.contents, etcd_state.last_part(file.path)
     if not contents.last:
         return Bar(title=name, result=Line(text=etcd_words.DAMAGED, tone="bad"))
-    label = localized("archive", "변경 기록") if contents.is_archive else etcd_words.SNAPSHOT
+    label = localized("archive") if contents.is_archive else etcd_words.SNAPSHOT
     stretch = Stretch(
         start=contents.first, end=contents.last + 1, label=label, tone="orange" if contents.is_archive else "violet")
     return Bar(title=name, stretches=(stretch,), result=Line(text=etcd_state.size_text(contents.size_bytes)))
@@ -84,16 +84,16 @@ def _key_row(run: PictureRun, store: MvccStore, key: str, restore: ClusterRestor
     result = None
     if len(stretches) > MOST_LABELS:
         stretches = [each.model_copy(update={"label": ""}) for each in stretches]
-        result = Line(text=localized("{count} versions", "버전 {count}개", count=len(versions)))
+        result = Line(text=localized("{count} versions", count=len(versions)))
     if restore is None and versions and versions[0].kv.version > 1 and versions[0].main <= store.compacted:
         first = versions[0].kv
-        removed = localized("{count} removed", "{count}개 삭제됨", count=first.version - 1)
+        removed = localized("{count} removed", count=first.version - 1)
         stretches.insert(0, Stretch(start=first.create_revision, end=first.mod_revision, label=removed, hollow=True))
     if restore is not None and restore.revision > restore.reached:
         lost = [change for change in run.projections.etcd_activity.changes
                 if change.key == key and restore.kept < change.revision <= restore.reached]
         if lost and lost[-1].value is None:
-            pins.append(Pin(at=lost[-1].revision, label=localized("deletion undone", "삭제 취소됨"), tone="ok"))
+            pins.append(Pin(at=lost[-1].revision, label=localized("deletion undone"), tone="ok"))
         elif lost:
             stretches.append(Stretch(
                 start=lost[0].revision, end=restore.reached + 1, label=etcd_words.LOST, tone="bad",
@@ -133,11 +133,11 @@ def _past_reads(run: PictureRun, keys: Sequence[str], since_ns: int) -> list[Cli
 def _read_row(call: ClientCall) -> Bar:
     assert isinstance(call.request, Range)
     at = call.request.revision
-    title = localized("read at {revision}", "리비전 {revision} 읽기", revision=at)
+    title = localized("read at {revision}", revision=at)
     if not isinstance(call.answer, RangeResponse):
         return Bar(title=title, pins=(Pin(at=at + 0.5, label=call.error.rpartition(": ")[2], tone="bad"),))
     found = [line for kv in call.answer.kvs if kv.mod_revision == at for line in value_lines(kv.value)[:1]]
-    label = found[0] if found else localized("succeeded", "성공")
+    label = found[0] if found else localized("succeeded")
     return Bar(title=title, pins=(Pin(at=at + 0.5, label=label, tone="ok"),))
 
 
@@ -177,7 +177,7 @@ def _ticks(points: Iterable[tuple[float, float]], high: float) -> list[Pin]:
 
 
 def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
-    yield "part:size", localized("Size and quota", "크기와 한도")
+    yield "part:size", localized("Size and quota")
     if any(map(etcd_state.is_running, etcd_state.members(run, standby=True))):
         yield "part:standby", etcd_words.STANDBY
     for host, path in backup_places(run)[: etcd_state.MOST_SUBJECTS]:
@@ -186,8 +186,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("etcd revisions", "etcd의 리비전"),
-    localized("This timeline shows key versions, compactions, snapshots and restores, along with the database size.",
-              "키의 버전을 압축, 스냅샷, 복원과 함께 한 줄에 놓고, 데이터베이스 크기를 보여 줍니다."),
+    localized("etcd revisions"),
+    localized("This timeline shows key versions, compactions, snapshots and restores, along with the database size."),
     _draw, _subjects,
 )

@@ -14,7 +14,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if not files:
         raise NothingToDraw(localized(
             "There is no snapshot. Type etcdctl snapshot save /var/backups/etcd.db on an etcd host.",
-            "스냅샷이 없습니다. etcd 호스트에서 etcdctl snapshot save /var/backups/etcd.db를 입력하세요.",
         ))
     files.sort(key=lambda file: (not file.contents.last, run.kernel.hosts[file.host].disk.changed_ns(file.path)))
     sums = "sums" in asked.all("part") or not asked.subjects
@@ -31,12 +30,12 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         item = Border(id=f"disk of {box.id}", title=file.host, items=(box,)) if is_spread else box
         (first if original is box else second).append(item)
         if original is not box:
-            label = localized("copy", "복사")
+            label = localized("copy")
             arrows.append(Arrow(source=original.id, target=box.id, label=label, tone="violet", thick=True))
     if asked.all("part"):
         return figure(Graph(columns=(tuple(first), tuple(second)), arrows=tuple(arrows)))
     etcd = component_box(run, etcd_state.newest_member(run).name, tone="green", stack=len(etcd_state.members(run)))
-    arrows += [Arrow(source=etcd.id, target=box.id, label=localized("save", "저장"), tone="green", thick=True)
+    arrows += [Arrow(source=etcd.id, target=box.id, label=localized("save"), tone="green", thick=True)
                for box in originals.values()]
     return figure(Graph(columns=((etcd,), tuple(first), tuple(second)), arrows=tuple(arrows)))
 
@@ -54,11 +53,11 @@ def file_box(file: BackupFile, *, sums: bool = False) -> Box:
     contents = file.contents
     revision = etcd_words.revision(contents.last)
     lines = (
-        Line(text=localized("stored   {sum}", "저장된 값 {sum}", sum=contents.stored_sum), mono=True),
-        Line(text=localized("computed {sum}", "계산한 값 {sum}", sum=contents.actual_sum), mono=True,
+        Line(text=localized("stored   {sum}", sum=contents.stored_sum), mono=True),
+        Line(text=localized("computed {sum}", sum=contents.actual_sum), mono=True,
              tone="ok" if contents.actual_sum == contents.stored_sum else "bad"),
     )
-    intact = localized("checksum matches", "체크섬 일치") if sums else revision
+    intact = localized("checksum matches") if sums else revision
     return Box(
         id=f"file:{file.host}:{file.path}", kind=etcd_words.SNAPSHOT, symbol="file",
         title=etcd_state.last_part(file.path), tone="violet" if contents.last else "bad", lines=lines if sums else (),
@@ -67,9 +66,8 @@ def file_box(file: BackupFile, *, sums: bool = False) -> Box:
 
 
 PICTURE = Picture(
-    localized("etcd snapshots", "etcd의 스냅샷"),
-    localized("Compare the checksums of snapshot files and their copies.",
-              "스냅샷 파일과 복사본, 체크섬이 맞는지를 보여 줍니다."),
+    localized("etcd snapshots"),
+    localized("Compare the checksums of snapshot files and their copies."),
     _draw,
     lambda run: [(f"file:{host}:{path}", f"{host}:{path}") for host, path in backup_places(run)
                  if path.endswith(".db")][: etcd_state.MOST_SUBJECTS],

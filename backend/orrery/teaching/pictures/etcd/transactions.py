@@ -23,10 +23,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         and any(not wanted or write.key in wanted for write in etcd_state.writes_of(call.request))
     ][-MOST_TRANSACTIONS:]
     if not found:
-        raise NothingToDraw(localized(
-            "There are no recent transactions. Create or change an object.",
-            "최근에 실행된 트랜잭션이 없습니다. 오브젝트를 만들거나 수정하세요.",
-        ))
+        raise NothingToDraw(localized("There are no recent transactions. Create or change an object."))
     ended = "requests" not in asked.all("part")
     written = [[write.key for write in etcd_state.writes_of(txn)[:MOST_PARTS]] for _, txn in found]
     shared = [key for key in written[0] if len(written) > 1 and key in written[-1]]
@@ -56,23 +53,22 @@ def _transaction(name: str, call: ClientCall, txn: Txn, shared: list[bytes], *, 
     conditions = [each for each in txn.compare if each.key in shared] or txn.compare[:MOST_PARTS]
     client = etcd_state.client_box(call.client)
     box = Box(
-        id=name, kind=localized("transaction", "트랜잭션"), title=client.title, symbol=client.symbol, tone="wait",
+        id=name, kind=localized("transaction"), title=client.title, symbol=client.symbol, tone="wait",
         lines=tuple(Line(text=_condition(each)) for each in conditions),
     )
     if not ended or not (call.answer or call.error):
         return box
     if isinstance(call.answer, TxnResponse) and call.answer.succeeded:
-        return Box(**{**dict(box), "tone": "ok", "state": localized("written", "기록됨")})
-    return Box(**{**dict(box), "tone": "bad", "state": localized("nothing written", "기록 안 됨")})
+        return Box(**{**dict(box), "tone": "ok", "state": localized("written")})
+    return Box(**{**dict(box), "tone": "bad", "state": localized("nothing written")})
 
 
 def _condition(compare: Compare) -> str:
     name = last_part(text(compare.key))
     if compare.op == "=" and compare.operand == 0 and compare.target != "lease":
-        return localized("if {name} is free", "{name} 키가 없으면", name=name)
+        return localized("if {name} is free", name=name)
     if compare.op == "=" and compare.target == "mod":
-        return localized("if {name} has revision {number}", "{name}의 리비전이 {number}이면", name=name,
-                         number=str(compare.operand))
+        return localized("if {name} has revision {number}", name=name, number=str(compare.operand))
     operand = shortened(text(compare.operand), 16) if isinstance(compare.operand, bytes) else compare.operand
     return f"{compare.target}({name}) {compare.op} {operand}"
 
@@ -97,8 +93,7 @@ def _key(run: PictureRun, key: bytes, *, ended: bool) -> Box:
 
 
 PICTURE = Picture(
-    localized("etcd transactions", "etcd의 트랜잭션"),
-    localized("See the latest transactions, with their conditions and the keys they wrote.",
-              "최근 트랜잭션의 조건과, 어떤 키를 기록했는지 보여 줍니다."),
+    localized("etcd transactions"),
+    localized("See the latest transactions, with their conditions and the keys they wrote."),
     _draw, etcd_state.key_subjects,
 )

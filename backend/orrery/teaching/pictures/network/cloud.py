@@ -25,7 +25,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if run.cluster.config.cloud is None:
         raise NothingToDraw(localized(
             "This cluster is not running in the cloud. Play the load balancer scene to see a cloud cluster.",
-            "이 클러스터는 클라우드에 있지 않습니다. 로드 밸런서 장면에서 볼 수 있습니다.",
         ))
     workers = [host.name for host in run.kernel.hosts.values() if host.role == "worker"]
     hosts = asked.all("host") if asked.subjects else workers
@@ -46,7 +45,7 @@ def _acts_on(box: Box, label: str, tone: Tone = "blue") -> Arrow:
 
 def _machine(run: PictureRun, name: str, *, exists: bool) -> Row:
     stored, title = run.projections.objects.get(NODES, "", name), shortened(name, 20)
-    there = Box(id=f"machine:{name}", kind=localized("Machine", "머신"), title=title, address=f"host:{name}")
+    there = Box(id=f"machine:{name}", kind=localized("Machine"), title=title, address=f"host:{name}")
     here = Box(id=f"node:{name}", kind="Node", title=title)
     gone = {"state": Line(text=DELETED).text, "tone": "bad", "missing": True, "removed": True, "address": ""}
     if not exists:
@@ -60,11 +59,11 @@ def _machine(run: PictureRun, name: str, *, exists: bool) -> Row:
         addresses = dig(stored.document, "status", "addresses") or ()
         known = [zone, *(each["address"] for each in addresses if each.get("type") == "ExternalIP")]
         here = here.model_copy(update={"lines": tuple(Line(text=text, tone="blue") for text in known[:2] if text)})
-    arrows = [_acts_on(there, localized("looks up", "조회"), "blue" if exists else "bad")]
+    arrows = [_acts_on(there, localized("looks up"), "blue" if exists else "bad")]
     if exists and stored is not None:
-        arrows.append(_acts_on(here, localized("updates", "기록")))
+        arrows.append(_acts_on(here, localized("updates")))
     elif not exists and stored is None:
-        arrows.append(_acts_on(here, localized("deletes", "삭제"), "bad"))
+        arrows.append(_acts_on(here, localized("deletes"), "bad"))
     return there, here, arrows
 
 
@@ -80,15 +79,14 @@ def _balancer(run: PictureRun, service: str, balancer: CloudLoadBalancer | None)
         id=f"service:{service}", kind="Service", title=shortened(name, 20), round=True, state=written or "<pending>",
         tone="pink" if written else "wait", address=f"object:{stored.id}" if stored else "",
     )
-    arrows = [_acts_on(there, localized("creates", "생성"), "blue" if balancer else "wait")]
+    arrows = [_acts_on(there, localized("creates"), "blue" if balancer else "wait")]
     if written:
-        arrows.append(_acts_on(here, localized("records the address", "주소 기록")))
+        arrows.append(_acts_on(here, localized("records the address")))
     return there, here, arrows
 
 
 PICTURE = Picture(
     shared_words.CLOUD,
-    localized("See how Nodes and Services correspond to machines and load balancers in the cloud.",
-              "클라우드의 머신과 로드 밸런서, 그리고 그에 대응하는 노드와 Service를 보여 줍니다."),
+    localized("See how Nodes and Services correspond to machines and load balancers in the cloud."),
     _draw,
 )

@@ -19,10 +19,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     peers = list(dict.fromkeys(peer for _, peer, _ in opened))[:MOST_PEERS]
     opened = [each for each in dict.fromkeys(opened) if each[1] in peers]
     if not opened:
-        raise NothingToDraw(localized(
-            "This machine has not opened any connections. Choose another machine.",
-            "이 머신이 연 연결이 없습니다. 다른 머신을 고르세요.",
-        ))
+        raise NothingToDraw(localized("This machine has not opened any connections. Choose another machine."))
     own = node_border(run, name, *(component_box(run, each) for each in dict.fromkeys(each for each, _, _ in opened)))
     targets = tuple(component_box(run, each, kind=shortened(each.partition("/")[0], 24), tone="blue") for each in peers)
     return figure(Graph(columns=((own,), targets), arrows=tuple(
@@ -46,8 +43,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("A machine's connections", "머신의 연결"),
-    localized("See which ports the components on a machine are connected to.",
-              "머신의 컴포넌트가 어느 포트로 연결을 열어 두었는지 보여 줍니다."),
+    localized("A machine's connections"),
+    localized("See which ports the components on a machine are connected to."),
     _draw, _subjects,
 )

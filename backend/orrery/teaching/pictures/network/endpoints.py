@@ -52,7 +52,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
               tone="bad" if node.tone == "bad" else "teal", refused=node.tone == "bad")
         for node in nodes
     ]
-    outside = Box(id="outside", title=localized("Outside", "클러스터 밖"), symbol="globe", tone="orange")
+    outside = Box(id="outside", title=localized("Outside"), symbol="globe", tone="orange")
     arrows += [Arrow(source=outside.id, target=node.id, tone="orange") for node in doors]
     if asked.one("host") == "" and len(names) > len(nodes):
         nodes.append(Box(id="more", title=f"+{len(names) - len(nodes)}", faint=True))
@@ -82,7 +82,7 @@ def _node(run: PictureRun, name: str, service: str, ready: list[str], *, with_ki
     if with_kind:
         fields["kind"] = "kube-proxy"
     if rules is None:
-        fields |= {"tone": "wait", "state": localized("no rules", "규칙 없음")}
+        fields |= {"tone": "wait", "state": localized("no rules")}
     else:
         outside = [to.ip for to, kind in rules.destinations if kind == EXTERNAL_IP][:1]
         ports = [f"NodePort {rules.node_port}"] if rules.node_port else []
@@ -96,8 +96,7 @@ def _node(run: PictureRun, name: str, service: str, ready: list[str], *, with_ki
 
 
 PICTURE = Picture(
-    localized("Endpoints", "엔드포인트"),
-    localized("See how the addresses of a Service's ready Pods end up in EndpointSlices and in each node's rules.",
-              "Service의 준비된 Pod, EndpointSlice에 적힌 주소, 노드마다 있는 규칙을 보여 줍니다."),
+    localized("Endpoints"),
+    localized("See how the addresses of a Service's ready Pods end up in EndpointSlices and in each node's rules."),
     _draw, services,
 )

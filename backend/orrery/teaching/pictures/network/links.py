@@ -14,10 +14,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     """Subjects: "component:HOST/NAME" to draw on their machines. The machine with most such links is on the left."""
     links = [each for each in run.kernel.network.links() if not each.healthy]
     if not links:
-        raise NothingToDraw(localized(
-            "All links are working. Cut a link or slow one down.",
-            "모든 링크가 정상입니다. 링크를 끊거나 느리게 만드세요.",
-        ))
+        raise NothingToDraw(localized("All links are working. Cut a link or slow one down."))
     centre = Counter(name for each in links for name in (each.a, each.b)).most_common(1)[0][0]
     own = {each.b if each.a == centre else each.a: each for each in links if centre in (each.a, each.b)}
     peers = sorted(own)[:MOST_PEERS]
@@ -35,8 +32,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 
 PICTURE = Picture(
-    localized("Broken links", "고장 난 링크"),
-    localized("See which of a machine's links are cut, slow or losing packets.",
-              "머신의 어느 링크가 끊겼거나 느리거나 패킷을 잃는지 보여 줍니다."),
+    localized("Broken links"),
+    localized("See which of a machine's links are cut, slow or losing packets."),
     _draw,
 )

@@ -25,10 +25,7 @@ def chosen_service(run: PictureRun, asked: Asked) -> str:
     found = asked.one("service") or next((name for _, name in services(run)), "")
     namespace, _, name = found.partition("/")
     if run.projections.objects.get(SERVICES, namespace, name) is None:
-        raise NothingToDraw(localized(
-            "There is no such Service. Create one with kubectl expose.",
-            "Service가 없습니다. kubectl expose로 만드세요.",
-        ))
+        raise NothingToDraw(localized("There is no such Service. Create one with kubectl expose."))
     return found
 
 
@@ -51,6 +48,6 @@ def box_at(run: PictureRun, ip: str, **fields: Any) -> Box:
     pods = run.projections.objects.all_of(PODS) if kind == "pod" else []
     pod = next((each.document for each in pods if each.document["metadata"]["uid"] == name), None)
     if pod is None:
-        return Box(id=fields.get("id", f"nothing at {ip}"), title=ip, state=localized("no Pod", "Pod 없음"), tone="bad",
+        return Box(id=fields.get("id", f"nothing at {ip}"), title=ip, state=localized("no Pod"), tone="bad",
                    missing=True, removed=kind == "pod")
     return pod_box(pod, **fields)

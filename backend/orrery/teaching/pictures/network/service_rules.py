@@ -19,7 +19,7 @@ from orrery.teaching.pictures.things import component_box, node_border, role_nam
 MOST_ENDPOINTS = 4
 MOST_CLIENTS = 3
 MOST_NUMBERED = 12
-SCHEDULERS = {"rr": localized("round robin", "라운드 로빈"), "lc": localized("least connections", "최소 연결")}
+SCHEDULERS = {"rr": localized("round robin"), "lc": localized("least connections")}
 KERNEL = shared_words.KERNEL
 
 
@@ -61,10 +61,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     found = ((name, rules_on(run, name, service)) for name in names if name in run.cluster.pods.nodes)
     name, rules = next((each for each in found if each[1] is not None), ("", None))
     if rules is None:
-        raise NothingToDraw(localized(
-            "No node has rules for this Service yet. Check that kube-proxy is running.",
-            "아직 이 Service의 규칙이 있는 노드가 없습니다. kube-proxy가 실행 중인지 확인하세요.",
-        ))
+        raise NothingToDraw(localized("No node has rules for this Service yet. Check that kube-proxy is running."))
     config = run.cluster.pods.nodes[name].netfilter.config
     proxy = component_box(run, f"{name}/kube-proxy", tone="pink")
     own = [event for event in routed if event.source == name and event.service == rules.name]
@@ -111,7 +108,7 @@ def _client(run: PictureRun, node: _Node, ip: str) -> Box:
     box = box_at(run, ip, id=f"from {ip}", state="", tone="plain")
     if box.address != f"host:{node.name}":
         return box
-    return Box(id=box.id, title=shared_words.CLIENT, state=localized("on the same node", "같은 노드에서 실행"))
+    return Box(id=box.id, title=shared_words.CLIENT, state=localized("on the same node"))
 
 
 def _to_pod(source: str, pod: Box, label: str, count: int) -> Arrow:
@@ -125,13 +122,13 @@ def _chain(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Arrow
     rules, arrows = [], []
     if node.rules.affinity_s:
         hours = f"{node.rules.affinity_s / 3600:.3g}"
-        title = localized("client seen within {hours} h", "{hours}시간 안에 온 클라이언트", hours=hours)
+        title = localized("client seen within {hours} h", hours=hours)
         rules.append(Box(id="recent", title=title, symbol="clock", tone="violet"))
     for jump, pod in zip(node.jumps, pods, strict=True):
         went = [event for event in node.routed if event.endpoint == str(jump.endpoint)]
         kept, left = sum(event.kept for event in went), round(1 / jump.probability)
-        chance = localized("probability 1/{left}", "확률 1/{left}", left=left)
-        title = chance if left > 1 else localized("all the rest", "나머지 전부")
+        chance = localized("probability 1/{left}", left=left)
+        title = chance if left > 1 else localized("all the rest")
         rule = f"rule:{node.name}/{jump.chain}"
         rules.append(Box(id=rule, title=title, tone="pink", share=jump.probability))
         drawn = len(went) - kept
@@ -144,15 +141,15 @@ def _chain(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Arrow
 
 def _one_step(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Arrow]]:
     """The other modes find the Service at once, and then choose."""
-    kinds = {IPVS: localized("IPVS virtual server", "IPVS 가상 서버"), USERSPACE: KERNEL,
-             KERNELSPACE: localized("Windows HNS load balancer", "윈도우 HNS 로드 밸런서")}
+    kinds = {IPVS: localized("IPVS virtual server"), USERSPACE: KERNEL,
+             KERNELSPACE: localized("Windows HNS load balancer")}
     how = SCHEDULERS.get(node.scheduler, node.scheduler) if node.mode == IPVS else ""
     entry = Box(id="entry", kind=kinds.get(node.mode, node.mode), title=node.address, state=how, tone="pink")
     inside: list[Box | Border] = [entry]
     source, arrows, is_down = entry.id, [], node.mode == USERSPACE and node.proxy.tone == "bad"
     if node.mode == USERSPACE:
         port = Line(text=f":{proxy_port(node.rules.name)}", mono=True)
-        inside.append(node.proxy.model_copy(update={"kind": localized("process", "프로세스"), "lines": (port,)}))
+        inside.append(node.proxy.model_copy(update={"kind": localized("process"), "lines": (port,)}))
         source = node.proxy.id
         label = shared_words.REFUSED if is_down else "REDIRECT"
         arrows.append(Arrow(source=entry.id, target=source, label=label, tone="bad" if is_down else "pink",
@@ -162,7 +159,7 @@ def _one_step(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Ar
         numbers = node.numbers(jump)
         label = ", ".join(map(str, numbers)) if in_turn else f"×{len(numbers)}" if numbers else ""
         if node.mode == USERSPACE and numbers:
-            label = localized("new connection {count}", "새 연결 {count}", count=label)
+            label = localized("new connection {count}", count=label)
         arrows.append(_to_pod(source, pod, label, len(numbers)))
     return inside, arrows
 
@@ -177,8 +174,7 @@ def _is_removed(run: PictureRun, box_id: str) -> bool:
 
 
 PICTURE = Picture(
-    localized("Service rules", "Service의 규칙"),
-    localized("See how a node uses kube-proxy's rules to choose a Pod for each connection.",
-              "kube-proxy가 노드에 쓴 규칙이 연결마다 Pod를 어떻게 고르는지 보여 줍니다."),
+    localized("Service rules"),
+    localized("See how a node uses kube-proxy's rules to choose a Pod for each connection."),
     _draw, services, _is_removed,
 )

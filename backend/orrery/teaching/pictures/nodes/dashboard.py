@@ -21,7 +21,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if not pages:
         raise NothingToDraw(localized(
             "No dashboard page has been opened. Play the dashboard scene to install the dashboard.",
-            "대시보드 페이지를 연 적이 없습니다. 대시보드 장면을 재생하면 설치됩니다.",
         ))
     page, title = pages[-1], shared_words.DASHBOARD
     pod, is_ok = pod_of_process(run, page.source), 0 < page.code < 400
@@ -29,14 +28,14 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     answer = f"{page.code} {http_phrase(page.code)}" if page.code else shared_words.NO_ANSWER
     at = page.columns.index("Name") if "Name" in page.columns else 0
     user = Box(
-        id="user", kind=localized("Page", "페이지"), title=shortened(page.path, 24), symbol="person",
+        id="user", kind=localized("Page"), title=shortened(page.path, 24), symbol="person",
         tone="ok" if is_ok else "bad", state="" if is_ok else shared_words.ERROR,
         lines=tuple(Line(text=shortened(row[at], 24), mono=True) for row in page.rows[:MOST_NAMES]),
     )
     server = Box(id="server", title=role_name("kube-apiserver"), symbol="kube-apiserver")
-    rights = localized("as ServiceAccount", "ServiceAccount로")
+    rights = localized("as ServiceAccount")
     if page.user == "token":
-        rights = localized("with a token", "토큰으로")
+        rights = localized("with a token")
     return figure(Graph(columns=((user,), (dashboard,), (server,)), arrows=(
         Arrow(source=user.id, target=dashboard.id, number=1, tone="pink"),
         Arrow(source=dashboard.id, target=server.id, number=2, tone="blue", label=rights),
@@ -52,7 +51,6 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     shared_words.DASHBOARD,
-    localized("See how the dashboard built a page from an API server response.",
-              "대시보드가 API 서버의 응답으로 페이지를 만든 과정을 보여 줍니다."),
+    localized("See how the dashboard built a page from an API server response."),
     _draw, _subjects,
 )

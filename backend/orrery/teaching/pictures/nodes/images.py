@@ -28,14 +28,14 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         boxes.append(pod_box(pod, kind="Pod"))
         is_missing = isinstance(image, Box) and image.missing
         uses.append(Arrow(source=boxes[-1].id, target=key, dashed=is_missing,
-                          label=localized("needs", "필요") if is_missing else shared_words.USES))
+                          label=localized("needs") if is_missing else shared_words.USES))
         if pull is not None and pull.time_ns >= asked.since_ns:
             size = amount_text(MEMORY, sum(size for _, size, fetched in pull.layers if fetched))
             transfers[key] = Arrow(source=REGISTRY, target=key, tone="orange",
-                                   label=localized("pulled {size}", "{size} 받음", size=size))
+                                   label=localized("pulled {size}", size=size))
         elif is_missing and (problem := _problem(pod)):
             transfers[key] = Arrow(source=key, target=REGISTRY, tone="bad", refused=True, label=problem)
-    registry = Box(id=REGISTRY, address=REGISTRY, title=localized("Registry", "레지스트리"), symbol="registry",
+    registry = Box(id=REGISTRY, address=REGISTRY, title=localized("Registry"), symbol="registry",
                    faint=not transfers, state="" if transfers else shared_words.NOT_ASKED)
     borders = tuple(node_border(run, node, *images.values()) for node, images in nodes.items())
     return figure(Graph(columns=(tuple(boxes), borders, (registry,)), arrows=(*uses, *transfers.values())))
@@ -53,20 +53,20 @@ def _problem(pod: Pod) -> str:
     if waiting.get("reason") not in ("ErrImagePull", "ImagePullBackOff"):
         return ""
     is_unknown = "not found" in waiting.get("message", "")
-    return shared_words.NOT_FOUND if is_unknown else localized("pull failed", "받기 실패")
+    return shared_words.NOT_FOUND if is_unknown else localized("pull failed")
 
 
 def _image(pod: Pod, key: str, title: str, pull: ImagePulled | None, since_ns: int) -> Box | Border:
     if pull is None:
         is_there = bool(dig(pod, "status", "containerStatuses", 0, "imageID"))
-        return Box(id=key, kind=localized("Image", "이미지"), title=title, symbol="layers", missing=not is_there)
+        return Box(id=key, kind=localized("Image"), title=title, symbol="layers", missing=not is_there)
     is_new = pull.time_ns >= since_ns
     return Border(
         id=key, title=title, tone="orange" if is_new else "ok",
-        state="" if is_new else localized("cached", "이미 있음"),
+        state="" if is_new else localized("cached"),
         items=tuple(
             Box(id=f"{key}/{digest}", symbol="layers", tone="orange" if is_new and fetched else "plain",
-                title=localized("Layer {size}", "레이어 {size}", size=amount_text(MEMORY, size)))
+                title=localized("Layer {size}", size=amount_text(MEMORY, size)))
             for digest, size, fetched in reversed(pull.layers[:MOST_LAYERS])
         ),
     )
@@ -74,7 +74,6 @@ def _image(pod: Pod, key: str, title: str, pull: ImagePulled | None, since_ns: i
 
 PICTURE = Picture(
     shared_words.IMAGES,
-    localized("See how the layers of a Pod's image reached the node.",
-              "Pod의 이미지와 노드에 있는 레이어, 그리고 이미지를 받아 온 과정을 보여 줍니다."),
+    localized("See how the layers of a Pod's image reached the node."),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

@@ -51,7 +51,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 def _no_samples() -> NothingToDraw:
     return NothingToDraw(localized(
         "Nothing has been measured yet. Let the cluster run for a minute, or choose something else.",
-        "아직 측정한 값이 없습니다. 클러스터를 1분쯤 실행하거나 다른 대상을 고르세요.",
     ))
 
 
@@ -166,7 +165,7 @@ def _autoscaler(run: PictureRun, key: str, since_ns: int) -> Figure:
             start=start, end=end, high=1 + max(value for _, value in replicas), ticks=time_ticks(start, end),
             periods=tuple(
                 Stretch(start=at, end=until, tone="wait",
-                        label=localized("waits {time}", "{time} 대기", time=duration_text(until - at)))
+                        label=localized("waits {time}", time=duration_text(until - at)))
                 for at, until, _ in holds[-1:]
             ),
         ),
@@ -196,16 +195,15 @@ def _job(run: PictureRun, job: str, since_ns: int) -> Figure:
     name = shared_words.UP_OF_COUNT.filled({"up": int(shown[-1][1]), "count": len(scrapes[-1][1])})
     periods = tuple(
         Stretch(start=at, end=until, tone="bad", label=shared_words.FIRING) if state == "firing" else
-        Stretch(start=at, end=until, tone="wait", label=localized("pending {time}", "{time} 대기",
-                                                                  time=duration_text(until - at)))
+        Stretch(start=at, end=until, tone="wait", label=localized("pending {time}", time=duration_text(until - at)))
         for at, until, state in _spans(states, start, end)[-MOST_MARKS:]
     )
     moments = tuple(
         Pin(at=seconds(each.time_ns), symbol="bell", tone="orange" if each.status == "firing" else "ok",
-            label=localized("notified", "통보") if each.status == "firing" else shared_words.RESOLVED)
+            label=localized("notified") if each.status == "firing" else shared_words.RESOLVED)
         for each in recent.of(AlertsNotified, since_ns)[-MOST_MARKS:]
     )
-    title = localized("Responding targets: {job}", "응답하는 대상: {job}", job=shortened(job, 24))
+    title = localized("Responding targets: {job}", job=shortened(job, 24))
     return figure(Panel(title=title, body=Plot(
         curves=(Curve(name=name, points=shown, steps=True),), start=start, end=end, high=count * 1.15,
         periods=periods, moments=moments, ticks=time_ticks(start, end),
@@ -223,8 +221,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Metrics", "메트릭"),
-    localized("Track Pod resource usage, autoscaler decisions or Prometheus data (targets and alerts) over time.",
-              "Pod의 사용량, 오토스케일러의 결정, Prometheus의 대상과 알림을 시간에 따라 보여 줍니다."),
+    localized("Metrics"),
+    localized("Track Pod resource usage, autoscaler decisions or Prometheus data (targets and alerts) over time."),
     _draw, _subjects,
 )

@@ -36,7 +36,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 def _not_installed() -> NothingToDraw:
     return NothingToDraw(localized(
         "No add-on is collecting metrics. Play the monitoring or autoscaling scene to install one.",
-        "메트릭을 수집하는 애드온이 없습니다. 모니터링이나 오토스케일링 장면을 재생하면 설치됩니다.",
     ))
 
 
@@ -58,9 +57,9 @@ def _alerts(run: PictureRun, source: str) -> list[tuple[str, str, str]]:
 
 def _alert_box(key: str, name: str, state: str, count: int = 1) -> Box:
     return Box(
-        id=f"alert:{key}", kind=localized("Alert", "알림"), title=shortened(name, 24), symbol="bell", stack=count,
+        id=f"alert:{key}", kind=localized("Alert"), title=shortened(name, 24), symbol="bell", stack=count,
         tone="bad" if state == "firing" else "wait",
-        state=shared_words.FIRING if state == "firing" else localized("pending", "대기 중"),
+        state=shared_words.FIRING if state == "firing" else localized("pending"),
     )
 
 
@@ -94,17 +93,17 @@ def _notifications(run: PictureRun, scrape: TargetsChanged, since_ns: int) -> Gr
     boxes = [_alert_box(str(index), name, state) for index, (name, state, _) in enumerate(alerts)]
     manager = _program(run, last.source, "Alertmanager")
     receiver = Box(
-        id="receiver", kind=localized("Receiver", "수신자"), title=shortened(last.receiver, 24), symbol="person",
+        id="receiver", kind=localized("Receiver"), title=shortened(last.receiver, 24), symbol="person",
         tone="bad" if last.status == "firing" else "ok",
-        state=localized("{count} firing", "{count}건 발생", count=last.count) if last.status == "firing" else
+        state=localized("{count} firing", count=last.count) if last.status == "firing" else
         shared_words.RESOLVED,
     )
     count = sum(each.receiver == last.receiver for each in sent)
     return Graph(columns=tuple(filter(None, (tuple(boxes), (manager,), (receiver,)))), arrows=(
         *(Arrow(source=box.id, target=manager.id, tone="orange") for box in boxes if box.tone == "bad"),
         Arrow(source=manager.id, target=receiver.id, tone="orange",
-              label=localized("1 notification", "통보 1건") if count == 1 else
-              localized("{count} notifications", "통보 {count}건", count=count)),
+              label=localized("1 notification") if count == 1 else
+              localized("{count} notifications", count=count)),
     ))
 
 
@@ -116,19 +115,19 @@ def _autoscaler(run: PictureRun, key: str) -> Graph:
     answers = run.projections.recent.of(KubeletAnswered, run.kernel.now_ns - MINUTE)
     count = len({each.source for each in answers if each.path == "/metrics/resource"})
     kubelets = Box(id="kubelets", title="kubelet", symbol="kubelet", stack=max(1, count), faint=not count,
-                   state=localized("on {count} nodes", "노드 {count}개", count=count))
+                   state=localized("on {count} nodes", count=count))
     pod = next((each for each in placed_pods(run) if name_of(each).startswith("metrics-server")), None)
     server = pod_box(pod, title="metrics-server") if pod else Box(id="server", title="metrics-server", missing=True)
     metric, value, target, unit = metric_of(stored.document)
     replicas = dig(stored.document, "status", "desiredReplicas", default=0)
     autoscaler = Box(
-        id="autoscaler", title=localized("Autoscaler", "오토스케일러"), symbol="gear", address=f"object:{stored.id}",
+        id="autoscaler", title=localized("Autoscaler"), symbol="gear", address=f"object:{stored.id}",
         lines=(Line(text=shared_words.TARGET_AMOUNT.filled({"amount": f"{target:g}{unit}"}), tone="pink"),
                Line(text=shared_words.PODS_COUNT.filled({"count": replicas}), tone="blue")),
     )
     measured = shared_words.WHAT_AMOUNT.filled({"what": metric, "amount": "?" if value is None else f"{value:g}{unit}"})
     return Graph(columns=((kubelets,), (server,), (autoscaler,)), arrows=(
-        *([Arrow(source=kubelets.id, target=server.id, label=localized("usage", "사용량"), number=1, tone="teal")]
+        *([Arrow(source=kubelets.id, target=server.id, label=localized("usage"), number=1, tone="teal")]
           if count and pod else ()),
         Arrow(source=server.id, target=autoscaler.id, label=measured, number=2, refused=value is None,
               tone="bad" if value is None else "teal"),
@@ -137,15 +136,14 @@ def _autoscaler(run: PictureRun, key: str) -> Graph:
 
 def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
     if _last_scrape(run):
-        yield "prometheus:targets", localized("Targets and alerts", "수집 대상과 알림")
-        yield "prometheus:notifications", localized("Notifications", "통보")
+        yield "prometheus:targets", localized("Targets and alerts")
+        yield "prometheus:notifications", localized("Notifications")
     for each in run.projections.objects.all_of(HORIZONTALPODAUTOSCALERS)[:12]:
         yield f"autoscaler:{each.namespace}/{each.name}", f"HorizontalPodAutoscaler {shortened(each.name, 28)}"
 
 
 PICTURE = Picture(
-    localized("Monitoring", "모니터링"),
-    localized("See how metrics reach Prometheus or an autoscaler, and how alerts reach their receiver.",
-              "메트릭이 Prometheus와 알림, 수신자까지, 또는 오토스케일러까지 가는 경로를 보여 줍니다."),
+    localized("Monitoring"),
+    localized("See how metrics reach Prometheus or an autoscaler, and how alerts reach their receiver."),
     _draw, _subjects,
 )

@@ -17,9 +17,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     objects = run.projections.objects
     nodes = [each for each in objects.all_of(NODES) if each.name in asked.all("host") or not asked.one("host")]
     if not nodes:
-        raise NothingToDraw(localized(
-            "There is no such Node. Choose another one.", "그런 노드가 없습니다. 다른 노드를 고르세요."
-        ))
+        raise NothingToDraw(localized("There is no such Node. Choose another one."))
     pods = [
         each.document for each in objects.all_of(PODS)
         if each.namespace in asked.all("namespace") or uid_of(each.document) in asked.all("pod")
@@ -35,13 +33,13 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
             state="Ready" if is_ready else "NotReady", tone="ok" if is_ready else "bad",
         ))
     count = len(objects.all_of(NODES))
-    title = part_of_nodes(len(items), count) or localized("{count} nodes", "노드 {count}개", count=count)
+    title = part_of_nodes(len(items), count) or localized("{count} nodes", count=count)
     around = Border(id="nodes", title=title, items=tuple(items), per_row=2 if pods else PER_ROW)
     return figure(Graph(columns=((items[0] if len(nodes) == 1 else around,),)))
 
 
 PICTURE = Picture(
-    localized("Registered nodes", "등록된 노드"),
-    localized("See which of the cluster's Nodes are Ready.", "클러스터의 노드와 Ready 여부를 보여 줍니다."),
+    localized("Registered nodes"),
+    localized("See which of the cluster's Nodes are Ready."),
     _draw,
 )

@@ -27,7 +27,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if not found:
         raise NothingToDraw(localized(
             "No one has connected to a Pod recently. Type kubectl exec or kubectl logs in the terminal.",
-            "최근 Pod에 연결한 적이 없습니다. 터미널에서 kubectl exec나 kubectl logs를 입력하세요.",
         ))
     request = found[-1]
     until = next((each.id for each in _requests(run) if each.flow == request.flow and each.id > request.id), None)
@@ -54,9 +53,9 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         if not is_stream:
             boxes.append(Box(id="container", kind="Pod", title=pod, tone="teal", state=_command(call)))
     elif read is not None:
-        boxes.append(Box(id="file", kind=pod, title=localized("Log file", "로그 파일"), symbol="file", tone="teal",
-                         state=localized("{count} lines", "{count}줄", count=read.lines)))
-    labels = {"file": localized("reads", "읽기")}
+        boxes.append(Box(id="file", kind=pod, title=localized("Log file"), symbol="file", tone="teal",
+                         state=localized("{count} lines", count=read.lines)))
+    labels = {"file": localized("reads")}
     arrows += [
         Arrow(source=before.id, target=box.id, number=number, label=labels.get(box.id, ""),
               tone="blue" if number == 2 else "teal" if box.id == "file" else "orange")
@@ -66,7 +65,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         return figure(Graph(columns=((boxes[0],), (boxes[1],), tuple(boxes[2:])), arrows=tuple(arrows)))
     arrows += [
         Arrow(source=boxes[-1].id, target="client", tone="teal", label=localized(
-            "after {time}: {text}", "{time} 뒤: {text}", time=duration_text(seconds(at - request.time_ns)), text=text))
+            "after {time}: {text}", time=duration_text(seconds(at - request.time_ns)), text=text))
         for at, text in outputs[-MOST_OUTPUTS:]
     ]
     return figure(Lanes(lanes=tuple(boxes), arrows=tuple(arrows)))
@@ -90,8 +89,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("exec and logs", "exec와 logs"),
-    localized("See how kubectl runs a command in a container or reads its log.",
-              "kubectl에서 컨테이너 안의 명령이나 로그까지 가는 경로를 보여 줍니다."),
+    localized("exec and logs"),
+    localized("See how kubectl runs a command in a container or reads its log."),
     _draw, _subjects,
 )

@@ -26,7 +26,7 @@ from orrery.userland.system.kernel import kernel_of
 
 MOST_CONTAINERS, MOST_PATHS, MOST_PODS, MOST_CAPABILITIES = 4, 4, 3, 2
 _TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount"  # nearly every container has it
-_READ_ONLY = localized("read-only", "읽기 전용")
+_READ_ONLY = localized("read-only")
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
@@ -36,10 +36,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 
 def _not_started() -> NothingToDraw:
-    return NothingToDraw(localized(
-        "This Pod has not started recently. Wait for it to start, or choose a newer one.",
-        "최근에 시작된 Pod가 아닙니다. 시작될 때까지 기다리거나 더 새로운 Pod를 고르세요.",
-    ))
+    return NothingToDraw(localized("This Pod has not started recently. Wait for it to start, or choose a newer one."))
 
 
 def _container_box(run: PictureRun, pod: Pod, name: str, **fields: Any) -> Box:
@@ -49,7 +46,7 @@ def _container_box(run: PictureRun, pod: Pod, name: str, **fields: Any) -> Box:
         return Box(state=shared_words.RUNNING, tone="ok", **box)
     exits = [each for each in container_changes(run, uid_of(pod)) if (each.container, each.state) == (name, "exited")]
     if exits and exits[-1].exit_code:
-        return Box(state=localized("crashed", "비정상 종료"), tone="bad", **box)
+        return Box(state=localized("crashed"), tone="bad", **box)
     return Box(state=shared_words.NOT_RUNNING, tone="unknown", **box)
 
 
@@ -60,9 +57,9 @@ def _sandbox(run: PictureRun, pods: list[Pod]) -> Graph:
         port = dig(container, "ports", 0, "containerPort")
         arrows.append(Arrow(source="address", target=boxes[-1].id, label=f":{port}" if port else "", tone="pink"))
     ip = dig(pod, "status", "podIP")
-    address = Box(id="address", kind=localized("IP address", "IP 주소"), title=ip or "?", symbol="globe", tone="pink",
+    address = Box(id="address", kind=localized("IP address"), title=ip or "?", symbol="globe", tone="pink",
                   missing=not ip)
-    title = localized("Sandbox of {pod}", "{pod}의 샌드박스", pod=title_of(pod))
+    title = localized("Sandbox of {pod}", pod=title_of(pod))
     border = Border(id="sandbox", title=title, items=tuple(boxes), tone="orange", address=f"pod:{uid_of(pod)}")
     return Graph(columns=((address,), (border,)), arrows=tuple(arrows))
 
@@ -83,12 +80,12 @@ def _files(run: PictureRun, pods: list[Pod]) -> Graph:
     for index, (path, writable) in enumerate([("/", not setup["read_only"]), *mounts]):
         places.append(Box(
             id=f"path:{index}", title=shortened(path, 32), symbol="disk" if writable else "lock",
-            kind=shared_words.VOLUME if index else localized("Root file system", "루트 파일 시스템"),
+            kind=shared_words.VOLUME if index else localized("Root file system"),
             tone="ok" if writable else "plain",
         ))
         arrows.append(Arrow(
             source=container.id, target=places[-1].id, tone="ok" if writable else "bad", refused=not writable,
-            label=localized("writable", "쓰기 가능") if writable else _READ_ONLY,
+            label=localized("writable") if writable else _READ_ONLY,
         ))
     return Graph(columns=((container,), tuple(places)), arrows=tuple(arrows))
 
@@ -96,8 +93,8 @@ def _files(run: PictureRun, pods: list[Pod]) -> Graph:
 def _rights(run: PictureRun, pods: list[Pod]) -> Graph:
     pod = pods[0]
     name, setup = _setup(run, pod)
-    groups = (Line(text=localized("group {group}", "그룹 {group}", group=group)) for group in setup["groups"][:2])
-    user = localized("user {user}", "사용자 {user}", user=setup["uid"])
+    groups = (Line(text=localized("group {group}", group=group)) for group in setup["groups"][:2])
+    user = localized("user {user}", user=setup["uid"])
     rights = [Box(id="user", title=user, symbol="person", tone="blue", lines=tuple(groups))]
     if setup["read_only"]:
         rights.append(Box(id="root", title="/", state=_READ_ONLY, symbol="lock", tone="blue"))
@@ -120,7 +117,7 @@ def _rights(run: PictureRun, pods: list[Pod]) -> Graph:
     )
     return Graph(columns=((kubelet, runtime), (container,)), arrows=(
         Arrow(source=kubelet.id, target=runtime.id, number=1, tone="orange"),
-        Arrow(source=runtime.id, target=container.id, label=localized("starts", "시작"), number=2, tone="orange"),
+        Arrow(source=runtime.id, target=container.id, label=localized("starts"), number=2, tone="orange"),
     ))
 
 
@@ -137,12 +134,12 @@ def _handlers(run: PictureRun, pods: list[Pod]) -> Graph:
     for pod, box in zip(pods, boxes, strict=True):
         name, chosen = _handler_of(run, pod), dig(pod, "spec", "runtimeClassName")
         handlers[name] = Box(
-            id=f"handler:{name}", kind=localized("Handler", "핸들러"), title=name,
+            id=f"handler:{name}", kind=localized("Handler"), title=name,
             symbol="shield" if name == SANDBOXED else "gear", tone="violet" if name == SANDBOXED else "plain",
         )
         arrows.append(Arrow(
             source=box.id, target=handlers[name].id, tone="violet" if chosen else "plain",
-            label=f"RuntimeClass {shortened(chosen, 20)}" if chosen else localized("default", "기본값"),
+            label=f"RuntimeClass {shortened(chosen, 20)}" if chosen else localized("default"),
         ))
     runtime = runtime_box(run, node_of(pods[0]))
     border = Border(id=runtime.id, title=runtime.title, items=tuple(handlers.values()), tone="orange")
@@ -155,27 +152,27 @@ def _kernels(run: PictureRun, pods: list[Pod]) -> Graph:
         node = node_of(pod)
         boxes.append(pod_box(pod, kind="Pod"))
         first = of_nodes[node] = Box(
-            id=f"kernel:{node}", kind=localized("The node's kernel", "노드의 커널"), symbol="chip",
+            id=f"kernel:{node}", kind=localized("The node's kernel"), symbol="chip",
             title=f"Linux {kernel_of(sandboxed=False).release.partition('+')[0]}",
         )
         if _handler_of(run, pod) == SANDBOXED:
             first = Box(
-                id=f"kernel:{uid_of(pod)}", kind=localized("Its own kernel", "전용 커널"), title="gVisor",
+                id=f"kernel:{uid_of(pod)}", kind=localized("Its own kernel"), title="gVisor",
                 tone="violet", symbol="shield", lines=(Line(text=kernel_of(sandboxed=True).release),),
             )
             own.append(first)
             arrows.append(Arrow(source=first.id, target=of_nodes[node].id, dashed=True, faint=True))
         arrows.append(Arrow(source=boxes[-1].id, target=first.id, tone="orange",
-                            label=localized("system calls", "시스템 콜")))
+                            label=localized("system calls")))
     columns = (tuple(boxes), tuple(own), tuple(of_nodes.values()))
     return Graph(columns=tuple(filter(None, columns)), arrows=tuple(arrows))
 
 
 ASPECTS: dict[str, tuple[str, Callable[[PictureRun, list[Pod]], Graph]]] = {
-    "pod": (localized("sandbox", "샌드박스"), _sandbox),
-    "files": (localized("files", "파일"), _files),
-    "rights": (localized("privileges", "권한"), _rights),
-    "handler": (localized("handler", "핸들러"), _handlers),
+    "pod": (localized("sandbox"), _sandbox),
+    "files": (localized("files"), _files),
+    "rights": (localized("privileges"), _rights),
+    "handler": (localized("handler"), _handlers),
     "kernel": (shared_words.KERNEL, _kernels),
 }
 
@@ -187,8 +184,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Inside a Pod", "Pod 내부"),
-    localized("Look inside a Pod's sandbox to see each container's writable paths, privileges and kernel.",
-              "Pod의 샌드박스와 컨테이너, 쓸 수 있는 경로, 권한, 사용하는 커널을 보여 줍니다."),
+    localized("Inside a Pod"),
+    localized("Look inside a Pod's sandbox to see each container's writable paths, privileges and kernel."),
     _draw, _subjects,
 )

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any
 
-from orrery.kernel import MINUTE, localized
+from orrery.kernel import MINUTE, localized, localized_as
 from orrery.machinery.objects import dig, labels_of, namespace_of, uid_of
 from orrery.machinery.resources import ENDPOINTSLICES
 from orrery.node.containerd.inside import SIGKILL_CODE
@@ -32,9 +32,9 @@ BACK_OFF = "CrashLoopBackOff"
 SHORTEST_WAIT_S = 5  # shorter gaps are the time that a restart takes
 SHORTEST_UNREADY_S = 1  # a probe that passes sooner has not kept the Pod waiting
 PROBES = {
-    "startup": localized("Startup probe", "스타트업 프로브"),
-    "readiness": localized("Readiness probe", "준비성 프로브"),
-    "liveness": localized("Liveness probe", "활성 프로브"),
+    "startup": localized("Startup probe"),
+    "readiness": localized("Readiness probe"),
+    "liveness": localized("Liveness probe"),
 }
 Life = tuple[float, float, ContainerChanged | None]  # of one container: start, end, and how it ended
 
@@ -49,7 +49,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if not changes and not sandboxes:
         raise NothingToDraw(localized(
             "This Pod has had no recent activity on its node. Choose a newer one or run a Deployment.",
-            "최근 노드에서 이 Pod에 일어난 일이 없습니다. 더 새로운 Pod를 고르거나 Deployment를 실행하세요.",
         ))
     low = max(seconds(min(event.time_ns for event in (*sandboxes, *changes))), now - seconds(LONGEST_NS))
     host = machine_of(run, node_of(pod)).host
@@ -72,7 +71,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     stops = [each for each in recent.of(PodWorkerChanged) if each.uid == uid and each.state == "TerminatingPod"]
     return figure(Bars(
         rows=tuple(rows[:MOST_ROWS]), low=low, high=max(now, low + 1), ticks=time_ticks(low, now),
-        rules=tuple(Pin(at=seconds(each.time_ns), label=localized("terminating", "종료 시작"), tone="orange")
+        rules=tuple(Pin(at=seconds(each.time_ns), label=localized("terminating"), tone="orange")
                     for each in stops[:1]),
     ))
 
@@ -103,8 +102,8 @@ def _container_row(name: str, lives: list[Life], *, is_init: bool, is_up: bool) 
         if ended is not None:
             text = _ending(ended) if index >= len(lives) - 2 else ""
             pins.append(Pin(at=end, tone="bad" if ended.exit_code else "ok", label=text))
-    kind = localized("Init container", "초기화 컨테이너") if is_init else shared_words.CONTAINER
-    result = None if is_up else Line(text=localized("node is off", "노드 꺼짐"), tone="bad")
+    kind = localized("Init container") if is_init else shared_words.CONTAINER
+    result = None if is_up else Line(text=localized("node is off"), tone="bad")
     return Bar(title=shortened(name, 24), kind=kind, stretches=tuple(stretches), pins=tuple(pins), result=result)
 
 
@@ -119,17 +118,17 @@ def _back_off_rows(pod: Pod, name: str, lives: list[Life], now: float) -> Iterat
     if is_waiting and lives and lives[-1][2] is not None:
         waits.append(Stretch(start=lives[-1][1], end=now, label=BACK_OFF, tone="wait", hollow=True))
     if waits:
-        yield Bar(title=localized("Back-off", "대기"), kind="kubelet", stretches=tuple(waits))
+        yield Bar(title=localized_as("label in a picture", "Back-off"), kind="kubelet", stretches=tuple(waits))
 
 
 def _ending(ended: ContainerChanged) -> str:
     if ended.reason == "OOMKilled":
         return ended.reason
     if ended.exit_code == SIGKILL_CODE:
-        return localized("killed", "강제 종료")
+        return localized("killed")
     if ended.exit_code:
-        return localized("exit {code}", "종료 코드 {code}", code=ended.exit_code)
-    return localized("done", "완료")
+        return localized("exit {code}", code=ended.exit_code)
+    return localized("done")
 
 
 def _probe_row(name: str, spec: dict[str, Any], lives: list[Life], results: list[ProbeResult]) -> Bar:
@@ -144,11 +143,11 @@ def _probe_row(name: str, spec: dict[str, Any], lives: list[Life], results: list
                 stretches.append(Stretch(start=at, end=until, tone="ok" if success else "bad"))
             elif not success:
                 count = int(spec.get("failureThreshold") or 3)
-                label = localized("failed {count} times", "{count}번 실패", count=count)
+                label = localized("failed {count} times", count=count)
                 pins.append(Pin(at=at, tone="bad", label=label))
             elif name == "startup":
                 pins.append(Pin(at=at, tone="ok", label=shared_words.PASSED))
-    words = {"wait": localized("not yet", "아직"), "ok": localized("passes", "성공"), "bad": localized("fails", "실패")}
+    words = {"wait": localized("not yet"), "ok": localized("passes"), "bad": localized("fails")}
     return Bar(title=PROBES[name], pins=tuple(pins[-2:]), stretches=tuple(
         Stretch(start=each.start, end=each.end, tone=each.tone, hollow=each.hollow,
                 label=words[each.tone] if index >= len(stretches) - 2 else "")
@@ -173,18 +172,17 @@ def _service_rows(run: PictureRun, pod: Pod, low: float, now: float) -> Iterator
                 spans[-1][1] = at
         service = labels_of(stored.document).get("kubernetes.io/service-name", stored.name)
         yield Bar(
-            title=localized("Traffic", "트래픽"), kind=f"Service {shortened(service, 24)}",
+            title=localized("Traffic"), kind=f"Service {shortened(service, 24)}",
             stretches=tuple(Stretch(start=at, end=end, tone="pink") for at, end in spans[-MOST_RUNS:] if end > low),
-            result=Line(text=localized("gets traffic", "트래픽 받음"), tone="ok") if is_ready else
-            Line(text=localized("no traffic", "트래픽 없음"), tone="bad"),
+            result=Line(text=localized("gets traffic"), tone="ok") if is_ready else
+            Line(text=localized("no traffic"), tone="bad"),
         )
 
 
 PICTURE = Picture(
-    localized("Pod timeline", "Pod 타임라인"),
+    localized("Pod timeline"),
     localized(
         "See when a Pod's containers ran, when its probes passed or failed, and when it received Service traffic.",
-        "Pod의 컨테이너가 언제 실행되었고, 프로브 결과가 어땠고, Service가 언제 트래픽을 보냈는지 보여 줍니다.",
     ),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

@@ -46,10 +46,7 @@ def chosen_pods(run: PictureRun, uids: Iterable[str], most: int) -> list[Pod]:
     by_uid = {uid_of(pod): pod for pod in placed_pods(run)}
     found = [by_uid[uid] for uid in [*uids] or [*by_uid][:1] if uid in by_uid]
     if not found:
-        raise NothingToDraw(localized(
-            "There is no such Pod on any node. Choose another Pod or run a Deployment.",
-            "노드에 해당 Pod가 없습니다. 다른 Pod를 고르거나 Deployment를 실행하세요.",
-        ))
+        raise NothingToDraw(localized("There is no such Pod on any node. Choose another Pod or run a Deployment."))
     return found[:most]
 
 

@@ -28,7 +28,7 @@ from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, Pict
 from orrery.teaching.pictures.things import shortened
 
 CPU, MEMORY = "cpu", "memory"
-TITLES = {CPU: "CPU", MEMORY: localized("Memory", "메모리")}
+TITLES = {CPU: "CPU", MEMORY: localized("Memory")}
 MOST_PODS = 3
 MIB = 1 << 20
 _MEASURED_AFTER_NS = 20 * SECOND  # by then the kubelet has measured a container twice
@@ -62,9 +62,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if not pods and not node:
         node = node_of(chosen_pods(run, (), 1)[0])
     if node and (node not in run.cluster.pods.nodes or run.projections.objects.get(NODES, "", node) is None):
-        raise NothingToDraw(localized(
-            "There is no such node. Choose another one.", "없는 노드입니다. 다른 노드를 고르세요.",
-        ))
+        raise NothingToDraw(localized("There is no such node. Choose another one."))
     resources = [each for each in TITLES if each in asked.all("resource")] or [*TITLES]
     return figure(*(Panel(title=TITLES[each], body=_bars(run, each, node, pods)) for each in resources))
 
@@ -107,7 +105,7 @@ def _trouble(run: PictureRun, use: _Use, resource: str) -> Line | None:
     limit = declared(use.pod, "limits", CPU)
     was_stopped = any(each.meter.periods(run.kernel.now_ns)[1] for each in running_of(run, use.pod))
     is_throttled = was_stopped and 0 < 0.9 * limit <= use.amount
-    return Line(text=localized("throttled", "스로틀링"), tone="wait") if is_throttled else None
+    return Line(text=localized("throttled"), tone="wait") if is_throttled else None
 
 
 def _uses(resource: str, amount: int) -> Line:
@@ -115,7 +113,7 @@ def _uses(resource: str, amount: int) -> Line:
 
 
 def _request_pin(resource: str, amount: int) -> Pin:
-    label = localized("request {amount}", "요청 {amount}", amount=amount_text(resource, amount))
+    label = localized("request {amount}", amount=amount_text(resource, amount))
     return Pin(at=amount, label=label, tone="blue")
 
 
@@ -149,10 +147,10 @@ def _node_row(run: PictureRun, node: str, resource: str, uses: list[_Use]) -> Ba
     if resource == MEMORY and dig(find_condition(document, "MemoryPressure"), "status") == "True":
         result = Line(text="MemoryPressure", tone="bad")
         if freed := max((use.amount for use in uses if use.is_evicted), default=0):
-            label = localized("freed by eviction", "축출로 확보")
+            label = localized("freed by eviction")
             stretches.append(Stretch(start=used, end=min(capacity, used + freed), tone="bad", hollow=True, label=label))
     return Bar(
-        title=shortened(node, 28), kind=localized("Node", "노드"), address=f"host:{node}", result=result,
+        title=shortened(node, 28), kind=localized("Node"), address=f"host:{node}", result=result,
         stretches=tuple(stretches),
         pins=(*([_request_pin(resource, requested)] if requested else ()),
               Pin(at=capacity, label=amount_text(resource, capacity))),
@@ -167,11 +165,10 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Resources", "리소스"),
+    localized("Resources"),
     localized(
         "Compare a node's CPU and memory usage with the requests and limits. Throttling, OOM kills and evictions are "
         "also shown.",
-        "노드의 CPU와 메모리 요청, 제한, 사용량을 스로틀링, OOM 종료, 축출과 함께 보여 줍니다.",
     ),
     _draw, _subjects,
 )

@@ -43,7 +43,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if not calls:
         raise NothingToDraw(localized(
             "The kubelet has made no recent calls for this Pod. Run a Deployment and choose one of its Pods.",
-            "최근 kubelet이 이 Pod 때문에 호출한 것이 없습니다. Deployment를 실행하고 그 Pod를 고르세요.",
         ))
     node = effects[0].source.partition("/")[0]
     kubelet, runtime = kubelet_box(run, node), runtime_box(run, node)
@@ -63,7 +62,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     images = Box(id=IMAGES, title=shared_words.IMAGES, symbol="layers", tone="blue", stack=len(pulls))
     things = (_sandbox(sandboxes, changes), *([images] if IMAGES in last else []))
     inside = Border(id=runtime.id, title=runtime.title, items=things, address=runtime.address)
-    plugin = Box(id=CNI, title=localized("CNI plugin", "CNI 플러그인"), symbol="globe")
+    plugin = Box(id=CNI, title=localized("CNI plugin"), symbol="globe")
     return figure(Graph(
         columns=((plugin, kubelet) if given else (kubelet,), (inside,)),
         arrows=tuple(arrow.model_copy(update={"number": number})
@@ -86,10 +85,10 @@ def _sandbox(sandboxes: list[SandboxChanged], changes: list[ContainerChanged]) -
     ip = next((each.ip for each in reversed(sandboxes) if each.ip), "")
     address = Box(id=ADDRESS, title=ip, symbol="globe", tone="pink")
     if state != "ready":
-        released = localized("released", "반납됨")
+        released = localized("released")
         address = Box(id=ADDRESS, title=ip, state=released, tone="bad", missing=True, removed=True)
     states = {each.container: each.state for each in changes}
-    title = localized("Containers", "컨테이너")
+    title = localized("Containers")
     containers = Box(id=CONTAINERS, title=title, tone="ok" if "running" in states.values() else "wait", chips=tuple(
         Line(text=shortened(name, 16), tone="ok" if now == "running" else "unknown") for name, now in states.items()
     )[:MOST_CONTAINERS])
@@ -112,8 +111,7 @@ def _call_behind(run: PictureRun, effect: TraceEvent) -> MessageSent | None:
 
 
 PICTURE = Picture(
-    localized("Calls to the runtime", "런타임 호출"),
-    localized("See how the kubelet called the container runtime to start or stop a Pod.",
-              "Pod를 시작하거나 중지하려고 kubelet이 컨테이너 런타임에 보낸 호출을 보여 줍니다."),
+    localized("Calls to the runtime"),
+    localized("See how the kubelet called the container runtime to start or stop a Pod."),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

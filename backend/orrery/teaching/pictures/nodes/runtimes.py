@@ -31,7 +31,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     arrows = []
     for node, kubelet in kubelets.items():
         kind, is_down = runtime_of(run, node), runtimes[node].tone == "bad"
-        adapter = localized("CRI + adapter", "CRI + 어댑터")
+        adapter = localized("CRI + adapter")
         arrows.append(Arrow(
             source=kubelet.id, target=runtimes[node].id, tone="bad" if is_down else "orange", refused=is_down,
             label="" if is_down else adapter if kind.extra_ns else "CRI",
@@ -54,13 +54,12 @@ def _pod_box(run: PictureRun, pod: Pod, detail: str) -> Box:
     if detail != "restarts":
         return pod_box(pod)
     count = sum(each.get("restartCount", 0) for each in statuses)
-    text = localized("restarts: {count}", "재시작 {count}회", count=count)
+    text = localized("restarts: {count}", count=count)
     return pod_box(pod, chips=(Line(text=text, tone="bad" if count else "plain"),))
 
 
 PICTURE = Picture(
-    localized("Container runtimes", "컨테이너 런타임"),
-    localized("Check each node's runtime and kubelet, and see whether the node's Pods are actually running.",
-              "노드마다 런타임과 kubelet, 그리고 Pod가 실제로 실행 중인지 보여 줍니다."),
+    localized("Container runtimes"),
+    localized("Check each node's runtime and kubelet, and see whether the node's Pods are actually running."),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

@@ -21,10 +21,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     decision = placing.last_decision(run, uid) if uid else next(
         reversed(run.projections.recent.of(SchedulingDecision)), None)
     if decision is None:
-        raise NothingToDraw(localized(
-            "There is no recent decision to show. Run a Deployment.",
-            "최근의 스케줄링 결정이 없습니다. Deployment를 실행하세요.",
-        ))
+        raise NothingToDraw(localized("There is no recent decision to show. Run a Deployment."))
     pod = placing.pod_title(decision.pod)
     scored = sorted((node for node in decision.nodes if node.total is not None),
                     key=lambda node: (node.node != decision.selected, -(node.total or 0)))[:MOST_SCORED]
@@ -32,12 +29,12 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if decision.failed or not decision.nodes:
         return figure(Panel(body=Listing(lines=(Line(text=shortened(decision.message, 100), tone="bad"),)), title=pod))
     filters = Panel(body=_filters(decision, each_passed=bool(step) or not scored),
-                    title=localized("Filters for {pod}", "{pod}의 필터", pod=pod))
+                    title=localized("Filters for {pod}", pod=pod))
     if step == "filter" or not scored:
         return figure(filters)
     if step == "score":
-        return figure(Panel(body=_scores(scored), title=localized("Scores for {pod}", "{pod}의 점수", pod=pod)))
-    totals = Panel(body=_totals(decision, scored), title=localized("Totals for {pod}", "{pod}의 총점", pod=pod))
+        return figure(Panel(body=_scores(scored), title=localized("Scores for {pod}", pod=pod)))
+    totals = Panel(body=_totals(decision, scored), title=localized("Totals for {pod}", pod=pod))
     return figure(totals) if step == "choice" else figure(filters, totals)
 
 
@@ -121,11 +118,11 @@ def _totals(decision: SchedulingDecision, nodes: list[NodeVerdict]) -> Bars:
         wins = node.node == decision.selected
         result = str(node.total)
         if wins and decision.is_restored:
-            result = localized("{total} restored", "{total} 복원됨", total=result)
+            result = localized("{total} restored", total=result)
         elif wins and decision.ties > 1:
-            result = localized("{total} random pick", "{total} 무작위 선택", total=result)
+            result = localized("{total} random pick", total=result)
         elif wins:
-            result = localized("{total} wins", "{total} 선택", total=result)
+            result = localized("{total} wins", total=result)
         rows.append(Bar(title=shortened(node.node, 24), stretches=tuple(stretches), address=f"host:{node.node}",
                         result=Line(text=result, tone="ok" if wins else "plain")))
     return Bars(rows=tuple(rows), high=max(1, *(node.total or 0 for node in nodes)))
@@ -138,8 +135,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Scheduling decision", "스케줄링 결정"),
-    localized("See which filters ruled out nodes for a Pod and how the remaining nodes scored.",
-              "어느 필터가 노드를 제외했고, 남은 노드 중 어느 노드가 점수로 선택되었는지 보여 줍니다."),
+    localized("Scheduling decision"),
+    localized("See which filters ruled out nodes for a Pod and how the remaining nodes scored."),
     _draw, _subjects,
 )

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from orrery.kernel import localized
+from orrery.kernel import localized, localized_as
 from orrery.machinery.objects import Object, dig, namespace_of, node_name_of, uid_of
 from orrery.machinery.resources import NODES, RESOURCECLAIMS, RESOURCESLICES
 from orrery.machinery.workloads.resource_claims import created_claims, device_of, results_of
@@ -43,7 +43,6 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if not devices:
         raise NothingToDraw(localized(
             "No node offers devices. Run a device plugin or a DRA driver, or play a scene about GPUs.",
-            "장치를 제공하는 노드가 없습니다. 장치 플러그인이나 DRA 드라이버를 실행하거나 GPU 장면을 재생하세요.",
         ))
     pods = (placing.asked_pods(run, asked) or _users(run, devices))[:MOST_PODS]
     held = {device.holder: place for place, device in enumerate(devices)}
@@ -79,7 +78,7 @@ def _of_plugins(run: PictureRun) -> Iterator[_Device]:
         node = run.projections.objects.get(NODES, "", name)
         for resource, device, is_healthy, holder in report.devices:
             if node is not None and dig(node.document, "status", "capacity", resource, default="0") != "0":
-                fault = "" if is_healthy else localized("unhealthy", "비정상")
+                fault = "" if is_healthy else localized("unhealthy")
                 yield _Device(name, resource, device, fault, holder=holder.partition("/")[0])
 
 
@@ -90,7 +89,7 @@ def _of_drivers(run: PictureRun) -> Iterator[_Device]:
         for each in spec.get("devices") or ():
             yield _Device(
                 spec.get("nodeName") or pool, spec.get("driver", ""), each.get("name", ""), pool=pool,
-                fault=localized("tainted", "테인트됨") if each.get("taints") else "",
+                fault=localized_as("label in a picture", "tainted") if each.get("taints") else "",
                 capacity=str(dig(each, "capacity", "memory", "value", default="")),
             )
 
@@ -113,11 +112,11 @@ def _given(pod: Object, wanted: list[str], devices: list[_Device]) -> Iterator[A
         alike = [device for device in devices if device.offered_as == resource]
         if all(device.holder or device.fault for device in alike):
             yield Arrow(source=source, target=f"host:{alike[0].node}", tone="bad", refused=True,
-                        label=localized("none free", "남은 장치 없음"))
+                        label=localized("none free"))
 
 
 def _use(source: str, device: _Device, label: str) -> Arrow:
-    return Arrow(source=source, target=device.id, label=localized("broken", "고장") if device.fault else label,
+    return Arrow(source=source, target=device.id, label=localized("broken") if device.fault else label,
                  tone="bad" if device.fault else "ok", refused=bool(device.fault))
 
 
@@ -141,7 +140,7 @@ def _allocated(claim: Stored, devices: list[_Device]) -> Iterator[Arrow]:
     given = [device_of(result) for result in results_of(claim.document)][:MOST_DEVICES]
     for device in devices:
         if (device.offered_as, device.pool, device.name) in given:
-            yield _use(claim.id, device, localized("allocated", "할당"))
+            yield _use(claim.id, device, localized("allocated"))
 
 
 def _node(run: PictureRun, name: str, devices: list[_Device], used: set[str]) -> Border:
@@ -158,11 +157,11 @@ def _node(run: PictureRun, name: str, devices: list[_Device], used: set[str]) ->
 
 
 def _registration(run: PictureRun, node: Border, devices: list[_Device]) -> Graph:
-    plugin = Box(id="plugin", title=localized("Device plugin", "장치 플러그인"), symbol="gear", tone="orange")
+    plugin = Box(id="plugin", title=localized("Device plugin"), symbol="gear", tone="orange")
     kubelet, resource = component_box(run, f"{devices[0].node}/kubelet"), devices[0].offered_as
     count = sum(device.offered_as == resource for device in devices)
     return Graph(columns=((plugin,), (kubelet,), (node,)), arrows=(
-        Arrow(source=plugin.id, target=kubelet.id, number=1, tone="orange", label=localized("registers", "등록")),
+        Arrow(source=plugin.id, target=kubelet.id, number=1, tone="orange", label=localized("registers")),
         Arrow(source=kubelet.id, target=node.id, number=2, tone="blue",
               label=placing.label_words(resource, str(count))),
     ))
@@ -173,8 +172,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Devices", "장치"),
-    localized("See how each node's devices, such as GPUs, are allocated to Pods and claims.",
-              "노드의 GPU 같은 장치와, 그 장치를 할당받은 Pod와 클레임을 보여 줍니다."),
+    localized("Devices"),
+    localized("See how each node's devices, such as GPUs, are allocated to Pods and claims."),
     _draw, _subjects,
 )

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import islice
 
-from orrery.kernel import localized
+from orrery.kernel import localized, localized_as
 from orrery.machinery import quantity
 from orrery.machinery.budgets import covers
 from orrery.machinery.objects import (
@@ -78,10 +78,7 @@ class _Placement:
     def figure(self) -> Figure:
         nodes, left_out = self._nodes()
         if not nodes:
-            raise NothingToDraw(localized(
-                "The cluster has no nodes that can run Pods. Add a worker.",
-                "Pod를 실행할 노드가 없습니다. 워커를 추가하세요.",
-            ))
+            raise NothingToDraw(localized("The cluster has no nodes that can run Pods. Add a worker."))
         borders = {name_of(node): self._node(node) for node in nodes}
         graph = Graph(columns=placing.around(self._queue(), self._zones(borders)), arrows=tuple(self._arrows(borders)))
         return figure(Panel(body=graph, title=placing.part_of_nodes(len(nodes), len(nodes) + left_out)))
@@ -141,7 +138,7 @@ class _Placement:
         if "cpu" in self.shows:
             everything = (each.document for each in self.run.projections.objects.all_of(PODS))
             taken = sum(_cpu(pod) for pod in everything if node_name_of(pod) == name and not pod_is_terminal(pod))
-            state = localized("{cores} CPU free", "CPU {cores} 남음", cores=_cores(room - taken))
+            state = localized("{cores} CPU free", cores=_cores(room - taken))
         is_narrow = bool(self.waiting or self.moved) and len(things) < 3 and len(badges) < 2
         return node_border(
             self.run, name, *badges, *things, state=state, note=placing.more(len(here) - MOST_PODS), dashed=is_cordoned,
@@ -154,9 +151,9 @@ class _Placement:
             yield Box(id=f"cordon:{name}", title=CORDONED, symbol="lock", tone="orange",
                       round=True)
         elif self._was_cordoned(name):
-            yield Box(id=f"cordon:{name}", title=localized("uncordoned", "cordon 해제"), tone="ok", round=True)
+            yield Box(id=f"cordon:{name}", title=localized("uncordoned"), tone="ok", round=True)
             if all(node_name_of(pod) != name for pod in self.pods):
-                yield Box(id=f"empty:{name}", title=localized("no Pods", "Pod가 없음"), missing=True)
+                yield Box(id=f"empty:{name}", title=localized("no Pods"), missing=True)
         for taint in dig(node, "spec", "taints") or ():
             if taint["key"] != f"{BUILT_IN_TAINTS}unschedulable":
                 yield Box(
@@ -185,10 +182,10 @@ class _Placement:
         if not lines and not node_name_of(pod):
             lines = list(islice(avoided_labels(pod, self.pods), 1))
         if self.has_priorities:
-            lines.append(Line(text=localized("priority {value}", "우선순위 {value}", value=_priority(pod)),
+            lines.append(Line(text=localized("priority {value}", value=_priority(pod)),
                               tone="pink" if _priority(pod) > min(map(_priority, self.pods)) else "plain"))
         if "queue" in self.shows and not room and (name := dig(pod, "spec", "priorityClassName")):
-            lines.insert(0, Line(text=localized("class {name}", "클래스 {name}", name=shortened(name, 24))))
+            lines.insert(0, Line(text=localized("class {name}", name=shortened(name, 24))))
         box = pod_box(pod)
         if "cpu" in self.shows and _cpu(pod):
             lines.append(Line(text=f"{_cores(_cpu(pod))} CPU"))
@@ -233,12 +230,12 @@ class _Placement:
             boxes = [box.model_copy(update={"kind": f"#{place}"}) for place, box in enumerate(boxes, 1)]
         before = [
             Box(id=f"waited:{uid_of(pod)}", title=placing.pod_title(name_of(pod)), missing=True, tone="unknown",
-                state=localized("was waiting", "대기했음"))
+                state=localized("was waiting"))
             for pod in self.moved
         ]
         if not before and not boxes:
             return ()
-        return (Border(id="queue", title=localized("Queue", "큐"), items=(*before, *boxes),
+        return (Border(id="queue", title=localized("Queue"), items=(*before, *boxes),
                        note=placing.more(len(self.waiting) - MOST_WAITING)),)
 
     def _arrows(self, nodes: dict[str, Border]) -> Iterator[Arrow]:
@@ -262,17 +259,17 @@ class _Placement:
 
 def _preempting(source: str, preemption: Preemption) -> Iterator[Arrow]:
     for victim in preemption.victims[:MOST_PODS]:
-        yield Arrow(source=source, target=f"pod:{victim.uid}", tone="pink", label=localized("evicts", "축출"))
+        yield Arrow(source=source, target=f"pod:{victim.uid}", tone="pink", label=localized("evicts"))
     for each in preemption.candidates:
         if each.budget_violations > preemption.budget_violations:
             yield Arrow(source=source, target=f"host:{each.node}", tone="bad", refused=True,
-                        label=localized("protected", "보호됨"))
+                        label=localized("protected"))
 
 
 def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
     yield from placing.pod_subjects([pod for pod in placing.users_pods(run) if not node_name_of(pod)])
     for name in sorted({each.namespace for each in run.projections.objects.all_of(PODS)})[:placing.MOST_SUBJECTS]:
-        yield f"namespace:{name}", localized("Namespace {name}", "네임스페이스 {name}", name=name)
+        yield f"namespace:{name}", localized("Namespace {name}", name=name)
 
 
 def _taint_id(node: str, taint: Object) -> str:
@@ -292,8 +289,7 @@ def _is_removed(run: PictureRun, box_id: str) -> bool:
 
 
 PICTURE = Picture(
-    localized("Placement", "Pod 배치"),
-    localized("See how Pods are spread across zones and nodes, and why a waiting Pod cannot be scheduled.",
-              "존과 노드에 배치된 Pod, 그리고 대기 중인 Pod가 배치되지 못한 이유를 보여 줍니다."),
+    localized_as("title of a picture", "Placement"),
+    localized("See how Pods are spread across zones and nodes, and why a waiting Pod cannot be scheduled."),
     _draw, _subjects, _is_removed,
 )

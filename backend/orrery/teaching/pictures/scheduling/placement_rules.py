@@ -19,17 +19,17 @@ def rule_lines(pod: Object) -> Iterator[Line]:
     spec = dict(pod.get("spec") or {})
     required = [_wanted(key, [value]) for key, value in (spec.get("nodeSelector") or {}).items() if key != HOSTNAME]
     for words in (*required, *map(_term, required_terms(spec) or ())):
-        yield Line(text=localized("requires {what}", "필수: {what}", what=words), tone="violet")
+        yield Line(text=localized("requires {what}", what=words), tone="violet")
     for _, preferred in preferred_terms(spec):
-        yield Line(text=localized("prefers {what}", "선호: {what}", what=_term(preferred)), tone="teal")
+        yield Line(text=localized("prefers {what}", what=_term(preferred)), tone="teal")
     for each in spec.get("tolerations") or ():
         if not each.get("key", "").startswith(BUILT_IN_TAINTS):
             taint = label_words(each.get("key") or "*", each.get("value", ""))
-            yield Line(text=localized("tolerates {taint}", "{taint} 허용", taint=taint), tone="orange")
+            yield Line(text=localized("tolerates {taint}", taint=taint), tone="orange")
     for term in _pod_terms(pod, "podAffinity"):
-        yield Line(text=localized("near {pods}", "{pods} 가까이", pods=_selected(term)), tone="teal")
+        yield Line(text=localized("near {pods}", pods=_selected(term)), tone="teal")
     for term in _pod_terms(pod, "podAntiAffinity"):
-        yield Line(text=localized("avoids {pods}", "{pods} 회피", pods=_selected(term)), tone="pink")
+        yield Line(text=localized("avoids {pods}", pods=_selected(term)), tone="pink")
     for each in spec.get("topologySpreadConstraints") or ():
         yield Line(text=f"maxSkew={each.get('maxSkew')}", tone="teal")
 

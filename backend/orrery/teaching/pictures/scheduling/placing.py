@@ -30,7 +30,7 @@ def part_of_nodes(shown: int, count: int) -> str:
     """The title of a picture that leaves nodes out; "" if it has all."""
     if shown == count:
         return ""
-    return localized("{shown} of {count} nodes", "노드 {count}개 중 {shown}개", shown=shown, count=count)
+    return localized("{shown} of {count} nodes", shown=shown, count=count)
 
 
 def pod_title(key: str) -> str:

@@ -25,9 +25,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     Pod only."""
     pods = placing.asked_pods(run, asked)[:MOST_PODS] or placing.users_pods(run)[-1:]
     if not pods:
-        raise NothingToDraw(localized(
-            "There are no Pods. Run a Deployment.", "Pod가 없습니다. Deployment를 실행하세요."
-        ))
+        raise NothingToDraw(localized("There are no Pods. Run a Deployment."))
     drawing = _Drawing(run, asked.all("label"), MOST_NODES if len(pods) == 1 else 0)
     for pod in pods:
         drawing.add(pod)
@@ -59,7 +57,7 @@ class _Drawing:
         box, decision = pod_box(pod), placing.last_decision(self.run, uid_of(pod))
         self.pods.append(box)
         if name != DEFAULT and not node_name_of(pod) and decision is None:
-            self._arrow(box.id, self._scheduler(DEFAULT), localized("not its Pod", "담당 아님"), "bad")
+            self._arrow(box.id, self._scheduler(DEFAULT), localized("not its Pod"), "bad")
         if decision is not None:
             self._arrow(box.id, self._scheduler(name))
             self._decided(decision, self._scheduler(name))
@@ -109,7 +107,7 @@ class _Drawing:
         if failure or name not in self.helpers:
             self.helpers[name] = Box(
                 id=f"helper:{name}", title=shortened(name.rpartition("//")[2], 28), state=failure,
-                kind=localized("Extender", "익스텐더") if is_extender else shared_words.PLUGIN,
+                kind=localized("Extender") if is_extender else shared_words.PLUGIN,
                 symbol="globe" if is_extender else "gear", tone="bad" if failure else "violet",
             )
         return f"helper:{name}"
@@ -119,7 +117,7 @@ class _Drawing:
         if culprit is not None:
             is_silent = 'Post "' in decision.message
             helper = self._helper(culprit[0], shared_words.NO_ANSWER if is_silent else "")
-            label = localized("error for\n{pod}", "{pod}\n오류", pod=placing.pod_title(decision.pod))
+            label = localized("error for\n{pod}", pod=placing.pod_title(decision.pod))
             self._arrow(scheduler, helper, "HTTP" if is_silent else label, "bad")
             return
         last = scheduler
@@ -148,8 +146,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Who places a Pod", "Pod를 배치하는 주체"),
-    localized("See which scheduler handles a Pod, and which extenders and custom plugins are involved.",
-              "Pod를 맡은 스케줄러와, 그 스케줄러가 호출하는 익스텐더와 사용자 플러그인을 보여 줍니다."),
+    localized("Who places a Pod"),
+    localized("See which scheduler handles a Pod, and which extenders and custom plugins are involved."),
     _draw, _subjects,
 )

@@ -44,18 +44,18 @@ def mount_panels(run: PictureRun, pod: Object, claim: Stored, volume: Stored) ->
     kubelet = component_box(run, f"{node}/kubelet", kind=node)
     mounter = _driver_box(run, node, driver) if driver else kubelet
     if driver:
-        staged = Box(id="staged", title=localized("On the node", "노드에 마운트"), symbol="node")
+        staged = Box(id="staged", title=localized("On the node"), symbol="node")
         steps.append(_Step(staged, "NodeStage", is_mounted or "staged" in done, mounter.id))
-    published = Box(id="published", title=localized("For the Pod", "Pod용으로 마운트"), symbol="file")
+    published = Box(id="published", title=localized("For the Pod"), symbol="file")
     steps.append(_Step(published, "NodePublish" if driver else "mount", is_mounted, mounter.id))
     given = (_path(pod, claim), dig(pod, "status", "podIP")) if has_started else ()
     lines = tuple(Line(text=shortened(each, 24), mono=True) for each in given if each)
-    steps.append(_Step(pod_box(pod, lines=lines), localized("runtime", "런타임"), has_started))
+    steps.append(_Step(pod_box(pod, lines=lines), localized("runtime"), has_started))
     chain, arrows = _chain(volume_box(volume), steps, has_failed=failure is not None)
     if driver:
         arrows.append(Arrow(
             source=kubelet.id, target=mounter.id, tone="orange" if is_mounted else "wait", dashed=not is_mounted,
-            label="" if is_mounted else localized("waiting", "대기 중"),
+            label="" if is_mounted else localized("waiting"),
         ))
     yield Graph(columns=((kubelet,), (mounter,), chain) if driver else ((kubelet,), chain), arrows=tuple(arrows))
     if failure is not None:
@@ -72,7 +72,7 @@ def _attachment(run: PictureRun, volume: Stored, node: str) -> Iterator[_Step]:
     found = run.projections.objects.get(VOLUMEATTACHMENTS, "", attachment_name(volume.document, node))
     if found is not None:
         box = Box(id="attached", title="VolumeAttachment", symbol="disk", address=f"object:{found.id}")
-        yield _Step(box, localized("attach", "연결"), bool(dig(found.document, "status", "attached")))
+        yield _Step(box, localized("attach"), bool(dig(found.document, "status", "attached")))
 
 
 def _chain(first: Box, steps: list[_Step], *, has_failed: bool) -> tuple[tuple[Box, ...], list[Arrow]]:
@@ -100,7 +100,7 @@ def _driver_box(run: PictureRun, node: str, driver: str) -> Box:
         and any(node_socket(driver) in word for part in dig(each.document, "spec", "containers") or ()
                 for word in part.get("args") or ())
     ), None)
-    title = localized("CSI driver", "CSI 드라이버")
+    title = localized("CSI driver")
     if pod is None:
         return Box(id="driver", title=title, symbol="gear", lines=(Line(text=shortened(driver, 28)),))
     host = run.kernel.hosts.get(node)
@@ -123,8 +123,8 @@ def _failure(run: PictureRun, pod: Object) -> Stored | None:
 def _waited(run: PictureRun, pod: Object, failure: Stored) -> Bars:
     stored = run.projections.objects.get(PODS, namespace_of(pod), name_of(pod))
     seconds = max(1, round((failure.created_ns - (stored or failure).created_ns) / SECOND))
-    label = localized("{seconds} s", "{seconds}초", seconds=seconds)
+    label = localized("{seconds} s", seconds=seconds)
     return Bars(high=seconds, rows=(Bar(
-        title=localized("Waited", "대기 시간"), stretches=(Stretch(start=0, end=seconds, label=label, tone="wait"),),
+        title=localized("Waited"), stretches=(Stretch(start=0, end=seconds, label=label, tone="wait"),),
         pins=(Pin(at=seconds, tone="bad"),), result=Line(text=str(failure.document["reason"]), tone="bad"),
     ),))

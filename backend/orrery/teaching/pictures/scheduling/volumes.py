@@ -32,10 +32,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if claim is None and name:
         return figure(_after_deletion(run, name, asked))
     if claim is None:
-        raise NothingToDraw(localized(
-            "There is no PersistentVolumeClaim. Create one, or play a scene about volumes.",
-            "PersistentVolumeClaim이 없습니다. 하나 만들거나 볼륨에 관한 장면을 재생하세요.",
-        ))
+        raise NothingToDraw(localized("There is no PersistentVolumeClaim. Create one, or play a scene about volumes."))
     pods = _pods(run, claim)
     volume = run.projections.objects.get(PERSISTENTVOLUMES, "", volume_name_of(claim.document))
     placed = next(filter(node_name_of, pods), None)
@@ -85,16 +82,13 @@ def _binding(run: PictureRun, claim: Stored, volume: Stored | None, pods: list[O
         middle.append(_class_box(run, class_of(claim.document), "volumeBindingMode"))
         arrows.append(Arrow(source="claim", target="class"))
         if volume is not None and class_of(volume.document) == class_of(claim.document):
-            arrows.append(Arrow(source="class", target="volume", tone="orange", label=localized(
-                "provisions",
-                "프로비저닝",
-            )))
-    right: Box | Border = Box(id="volume", title=localized("No volume yet", "아직 볼륨 없음"), symbol="disk",
+            arrows.append(Arrow(source="class", target="volume", tone="orange", label=localized("provisions")))
+    right: Box | Border = Box(id="volume", title=localized("No volume yet"), symbol="disk",
                               tone="unknown", missing=True)
     if volume is not None:
         zone = _zone_of(volume)
         right = placing.zone_border(run, zone, volume_box(volume), id="volume-zone") if zone else volume_box(volume)
-    nobody = Box(id="nobody", title=localized("No Pod yet", "아직 Pod 없음"), tone="unknown", missing=True)
+    nobody = Box(id="nobody", title=localized("No Pod yet"), tone="unknown", missing=True)
     return Graph(columns=(_places(run, pods) or (nobody,), tuple(middle), (right,)), arrows=tuple(arrows))
 
 
@@ -102,7 +96,7 @@ def _use(run: PictureRun, pod: Object) -> Arrow:
     decision = None if node_name_of(pod) else placing.last_decision(run, uid_of(pod))
     if decision is not None and _CONFLICT in decision.message:
         return Arrow(source=f"pod:{uid_of(pod)}", target="volume", tone="bad", refused=True,
-                     label=localized("unreachable", "접근 불가"))
+                     label=localized("unreachable"))
     return Arrow(source=f"pod:{uid_of(pod)}", target="claim", tone="blue", label=shared_words.USES)
 
 
@@ -152,10 +146,9 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Volumes", "볼륨"),
+    localized("Volumes"),
     localized(
         "See how a claim links Pods to a StorageClass and a volume. The picture also shows zones and mount progress.",
-        "클레임과 그 Pod, 클래스, 볼륨, 각각의 존, 그리고 마운트가 어디까지 되었는지 보여 줍니다.",
     ),
     _draw, _subjects,
 )

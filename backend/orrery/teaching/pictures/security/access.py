@@ -24,7 +24,7 @@ from orrery.teaching.pictures.things import shortened
 
 _GRANT = re.compile(r'RBAC: allowed by (\w+) "(.*?)" of (\w+) "(.*?)" to (\w+) "(.*)"', re.DOTALL)
 _EVERYBODY = (AUTHENTICATED, UNAUTHENTICATED, ACCOUNTS_GROUP)
-_RULE = localized("Rule", "규칙")
+_RULE = localized("Rule")
 _MISSING = shared_words.MISSING
 MOST_VERBS = 3
 LONGEST = 24
@@ -74,10 +74,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     """Subjects: "request:EVENT" for each path."""
     requests = [each for each in judged_requests(run, asked, _of_rbac) if _of_rbac(each.event)]
     if not requests:
-        raise NothingToDraw(localized(
-            "RBAC did not evaluate this request. Choose another one.",
-            "RBAC가 판정한 요청이 아닙니다. 다른 요청을 고르세요.",
-        ))
+        raise NothingToDraw(localized("RBAC did not evaluate this request. Choose another one."))
     paths = _Paths()
     for request in requests:
         if request.denial is not None and "attempting to grant RBAC permissions" in request.denial.reason:
@@ -115,7 +112,7 @@ def _add_path(paths: _Paths, request: JudgedRequest) -> None:
             title=f"{shortened(action.verb, LONGEST)} {_target(action)}",
             missing=True,
             tone="unknown" if granted else "bad",
-            state=localized("since changed", "그 뒤 바뀜") if granted else _MISSING,
+            state=localized("since changed") if granted else _MISSING,
         )
     )
     role = paths.add(2, _role(binding, box))
@@ -131,7 +128,7 @@ def _add_escalation(paths: _Paths, request: JudgedRequest) -> None:
     wanted = Box(
         id="wanted", kind=shortened(str(sent.get("kind", event.resource)), LONGEST), tone="bad", missing=True,
         title=shortened(str(dig(sent, "metadata", "name") or event.name), LONGEST),
-        state=localized("not created", "생성 거부"), symbol="key",
+        state=localized("not created"), symbol="key",
     )
     paths.add(1, _scope(event.namespace, wanted))
     paths.join(user, wanted.id, holds=False)
@@ -141,7 +138,7 @@ def _add_escalation(paths: _Paths, request: JudgedRequest) -> None:
         return
     rule = Box(
         id="lacking", kind=_RULE, title=_named(lacking[1]), chips=(Line(text=_verb(lacking[2])),), tone="bad",
-        state=localized("not granted to {user}", "{user}에게 없는 권한", user=shortened(event.user, LONGEST)),
+        state=localized("not granted to {user}", user=shortened(event.user, LONGEST)),
     )
     kind, name = dig(sent, "roleRef", "kind"), dig(sent, "roleRef", "name")
     target = paths.add(2, _role(_Binding(event.namespace, "", str(kind), str(name)), rule) if name else rule)
@@ -191,8 +188,8 @@ def _binding_box(binding: _Binding) -> Box:
 
 
 def _scope(namespace: str, binding: Box) -> Border:
-    title = localized("in {namespace}", "{namespace} 안에서", namespace=shortened(namespace, LONGEST))
-    everywhere = localized("whole cluster", "클러스터 전체")
+    title = localized("in {namespace}", namespace=shortened(namespace, LONGEST))
+    everywhere = localized("whole cluster")
     return Border(id=f"scope {namespace}", title=title if namespace else everywhere, items=(binding,), dashed=True)
 
 
@@ -214,11 +211,11 @@ def _rule_box(binding: _Binding, rule: Mapping[str, Any], action: RequestedActio
 
 
 def _named(resource: str) -> str:
-    return localized("all resources", "모든 리소스") if resource == ALL else shortened(resource, LONGEST)
+    return localized("all resources") if resource == ALL else shortened(resource, LONGEST)
 
 
 def _verb(verb: str) -> str:
-    return localized("all verbs", "모든 동사") if verb == ALL else shortened(verb, LONGEST)
+    return localized("all verbs") if verb == ALL else shortened(verb, LONGEST)
 
 
 def _target(action: RequestedAction) -> str:
@@ -237,10 +234,9 @@ def _result(request: JudgedRequest, action: RequestedAction) -> Box:
 
 
 PICTURE = Picture(
-    localized("Access", "접근 권한"),
+    localized("Access"),
     localized(
         "See which binding, role and rule allowed a request. If the request was denied, see which one was missing.",
-        "요청을 허용한 바인딩, Role, 규칙을 보여 줍니다. 거부되었다면 빠진 것을 보여 줍니다.",
     ),
     _draw, request_subjects(_of_rbac),
 )

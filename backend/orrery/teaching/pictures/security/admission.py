@@ -30,30 +30,30 @@ from orrery.teaching.pictures.things import shortened
 
 MUTATING, VALIDATION, VALIDATING = "mutating admission", "validation", "validating admission"
 _TITLES = {
-    MUTATING: localized("Mutating", "변형"),
+    MUTATING: localized("Mutating"),
     VALIDATION: shared_words.VALIDATION,
-    VALIDATING: localized("Validating", "검증"),
+    VALIDATING: localized("Validating"),
 }
 _ADMISSION = shared_words.ADMISSION
-_WEBHOOK, _POLICY, _PLUGIN = shared_words.WEBHOOK, localized("Policy", "정책"), shared_words.PLUGIN
+_WEBHOOK, _POLICY, _PLUGIN = shared_words.WEBHOOK, localized("Policy"), shared_words.PLUGIN
 # Refusals do not name their plugin; their wording tells it.
 _PLUGINS = {
-    "exceeded quota": ("ResourceQuota", localized("quota exceeded", "쿼터 초과")),
+    "exceeded quota": ("ResourceQuota", localized("quota exceeded")),
     "failed quota": ("ResourceQuota", ""),
-    "no PriorityClass with name": ("Priority", localized("no such class", "없는 클래스")),
+    "no PriorityClass with name": ("Priority", localized("no such class")),
     'node ".*" (is not allowed to|cannot) modify node': (
         "NodeRestriction",
-        localized("not its node", "자기 노드가 아님"),
+        localized("not its node"),
     ),
     "violates PodSecurity": ("PodSecurity", ""),
     "usage per (Container|Pod)": ("LimitRanger", ""),
-    "error looking up service account": ("ServiceAccount", localized("no such account", "ServiceAccount 없음")),
+    "error looking up service account": ("ServiceAccount", localized("no such account")),
     "because it is being terminated": (
         "NamespaceLifecycle",
-        localized("namespace is being deleted", "네임스페이스 삭제 중"),
+        localized("namespace is being deleted"),
     ),
     "^namespaces .* not found": ("NamespaceLifecycle", ""),
-    "attempting to grant RBAC permissions": ("RBAC", localized("escalation", "권한 상승")),
+    "attempting to grant RBAC permissions": ("RBAC", localized("escalation")),
 }
 _CONFIGURATIONS = {MUTATING: MUTATINGWEBHOOKCONFIGURATIONS, VALIDATING: VALIDATINGWEBHOOKCONFIGURATIONS}
 MOST_SHOWN = 3
@@ -81,9 +81,9 @@ def refuser(denial: Verdict) -> Refuser:
     if found := re.search(r"is invalid: \[?(\S+): ([^:,]*)(?:: ([^:,]*))?", reason):
         value = found[3] if found[2] == "Invalid value" and found[3] else ""
         why = (
-            localized("{value} is invalid", "잘못된 값 {value}", value=shortened(value, LONGEST)) if value else found[2]
+            localized("{value} is invalid", value=shortened(value, LONGEST)) if value else found[2]
         )
-        return Refuser(shortened(found[1].rpartition(".")[2], LONGEST), why, localized("Field", "필드"))
+        return Refuser(shortened(found[1].rpartition(".")[2], LONGEST), why, localized("Field"))
     message = shortened(reason.partition("is forbidden: ")[2] or reason, LONGEST_REASON)
     for wording, (plugin, why) in _PLUGINS.items():
         if re.search(wording, reason):
@@ -137,7 +137,7 @@ def _sent(request: JudgedRequest) -> Box:
 def _stage(request: JudgedRequest, stage: str, since_ns: int) -> Box | Border:
     verdict, title = request.verdict(stage), _TITLES[stage]
     kind = "" if stage == VALIDATION else _ADMISSION
-    whole = localized("{title} admission", "{title} 승인", title=title) if kind else title
+    whole = localized("{title} admission", title=title) if kind else title
     if verdict is None:
         return Box(id=stage, kind=kind, title=title, faint=True)
     if verdict.verdict == "deny":
@@ -157,7 +157,7 @@ def _stage(request: JudgedRequest, stage: str, since_ns: int) -> Box | Border:
                 title=name,
                 symbol="globe",
                 tone="ok",
-                state=localized("accepts", "허용"),
+                state=localized("accepts"),
             )
             for name in _webhooks(request, VALIDATINGWEBHOOKCONFIGURATIONS)
         ]
@@ -245,7 +245,7 @@ def _policies(request: JudgedRequest) -> Iterator[Box]:
             yield Box(
                 id=binding.id, title=shortened(policy.name, LONGEST), symbol="shield", missing=not holds,
                 tone="ok" if holds else "unknown",
-                state=shared_words.PASSED if holds else localized("not bound here", "적용 대상 아님"),
+                state=shared_words.PASSED if holds else localized("not bound here"),
             )
 
 
@@ -270,7 +270,7 @@ def _policy(run: PictureRun, name: str, policy: Mapping[str, Any]) -> Graph:
     )
     bindings = objects.all_of(VALIDATINGADMISSIONPOLICYBINDINGS)
     binding = next((each for each in bindings if dig(each.document, "spec", "policyName") == name), None)
-    title = localized("Binding", "바인딩")
+    title = localized("Binding")
     if binding is None:
         gap = Box(id="binding", title=title, state=shared_words.MISSING, tone="unknown", missing=True)
         return Graph(columns=((box,), (gap,)), arrows=(Arrow(source=box.id, target=gap.id, dashed=True, faint=True),))
@@ -279,7 +279,7 @@ def _policy(run: PictureRun, name: str, policy: Mapping[str, Any]) -> Graph:
     actions = tuple(Line(text=action) for action in dig(binding.document, "spec", "validationActions") or ())
     link = Box(id="binding", title=title, chips=actions, tone="violet")
     where = Box(
-        id="namespaces", kind="Namespace", title=shortened(", ".join(names), 32) or localized("none", "없음"),
+        id="namespaces", kind="Namespace", title=shortened(", ".join(names), 32) or localized("none"),
         stack=max(len(names), 1), tone="violet",
     )
     arrows = (
@@ -291,7 +291,6 @@ def _policy(run: PictureRun, name: str, policy: Mapping[str, Any]) -> Graph:
 
 PICTURE = Picture(
     shared_words.ADMISSION,
-    localized("See how an object was modified during admission, or which plugin, webhook or policy rejected it.",
-              "승인 단계가 오브젝트에서 바꾼 것과, 거부한 플러그인, 웹훅, 정책을 보여 줍니다."),
+    localized("See how an object was modified during admission, or which plugin, webhook or policy rejected it."),
     _draw, request_subjects(_was_admitted),
 )

@@ -33,10 +33,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
             user = KUBELETS if each.user.startswith(NODE_PREFIX) else each.user
             by_user.setdefault(user, Counter())[f"{each.verb} {each.subresource}".strip()] += 1
     if not by_user:
-        raise NothingToDraw(localized(
-            "No matching write has been logged recently. Create or change an object.",
-            "최근에 기록된 쓰기가 없습니다. 오브젝트를 만들거나 수정하세요.",
-        ))
+        raise NothingToDraw(localized("No matching write has been logged recently. Create or change an object."))
     shown = dict(list(by_user.items())[-MOST_USERS:])
     users = tuple(user_box(user, kind="") for user in shown)
     server = Box(id="api", title=role_name("kube-apiserver"), symbol="kube-apiserver", tone="blue")
@@ -57,8 +54,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Writes in the audit log", "감사 로그의 쓰기"),
-    localized("See who changed objects of a given kind and what they did.",
-              "한 종류의 오브젝트를 누가 어떻게 바꿨는지 보여 줍니다."),
+    localized("Writes in the audit log"),
+    localized("See who changed objects of a given kind and what they did."),
     _draw, _subjects,
 )

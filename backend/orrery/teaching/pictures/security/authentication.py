@@ -23,15 +23,15 @@ from orrery.teaching.pictures.things import component_box, shortened
 # By the first words of the verdict.
 _METHODS = {
     "client certificate": shared_words.CERTIFICATE,
-    "no credentials": localized("no credentials", "자격 증명 없음"),
-    "ServiceAccount token": localized("signed token", "서명된 토큰"),
-    "bootstrap token": localized("bootstrap token", "부트스트랩 토큰"),
-    "OIDC token": localized("OIDC token", "OIDC 토큰"),
-    "token webhook": localized("opaque token", "불투명 토큰"),
-    "authenticating proxy": localized("proxy", "프록시"),
-    "bearer token": localized("unknown token", "알 수 없는 토큰"),
+    "no credentials": localized("no credentials"),
+    "ServiceAccount token": localized("signed token"),
+    "bootstrap token": localized("bootstrap token"),
+    "OIDC token": localized("OIDC token"),
+    "token webhook": localized("opaque token"),
+    "authenticating proxy": localized("proxy"),
+    "bearer token": localized("unknown token"),
 }
-_SIGNATURE = localized("checks the signature", "서명 확인")
+_SIGNATURE = localized("checks the signature")
 
 
 def _method(request: JudgedRequest) -> str:
@@ -91,7 +91,7 @@ def _claims(request: JudgedRequest) -> tuple[Line, ...]:
         lines.append(Line(text=shortened(f"groups: {', '.join(map(str, groups))}", 24), mono=True))
     if isinstance(claims.get("exp"), int) and isinstance(claims.get("iat"), int):
         time = duration((claims["exp"] - claims["iat"]) * SECOND)
-        lines.append(Line(text=localized("valid for {time}", "{time} 동안 유효", time=time)))
+        lines.append(Line(text=localized("valid for {time}", time=time)))
     return tuple(lines)
 
 
@@ -101,20 +101,20 @@ def _witness(request: JudgedRequest) -> tuple[Box, str] | None:
     if method in ("client certificate", "authenticating proxy"):
         return authority_box(NAME if method == "client certificate" else FRONT_PROXY), _SIGNATURE
     if method == "ServiceAccount token":
-        return Box(id="key", kind=localized("public key", "공개 키"), title="sa.pub", symbol="key"), _SIGNATURE
+        return Box(id="key", kind=localized("public key"), title="sa.pub", symbol="key"), _SIGNATURE
     if method == "OIDC token" and access.oidc is not None:
         return Box(
-            id="issuer", kind=localized("Identity provider", "ID 공급자"), symbol="globe", tone="violet",
+            id="issuer", kind=localized("Identity provider"), symbol="globe", tone="violet",
             title=shortened(access.oidc.issuer_url.removeprefix("https://"), 28),
-        ), localized("gets the public key", "공개 키 조회")
+        ), localized("gets the public key")
     if method == "token webhook" and access.authenticator is not None:
         return Box(
             id="webhook", kind=shared_words.WEBHOOK, title=shortened(access.authenticator.name, 28),
             symbol="globe", tone="violet",
-        ), localized("looks up the user", "누구의 토큰인지 질의")
+        ), localized("looks up the user")
     if method == "bootstrap token" and user.name:
         name = f"bootstrap-token-{user.name.rpartition(':')[2]}"
-        return Box(id=name, kind="Secret", title=name, symbol="lock", tone="green"), localized("compares", "비교")
+        return Box(id=name, kind="Secret", title=name, symbol="lock", tone="green"), localized("compares")
     return None
 
 
@@ -126,16 +126,15 @@ def _user(request: JudgedRequest, box_id: str) -> Box:
     user = request.proof[1]
     if not user.name:
         return Box(
-            id=box_id, title=localized("no user", "사용자 없음"), symbol="person", tone="bad", missing=True,
+            id=box_id, title=localized("no user"), symbol="person", tone="bad", missing=True,
             state=status_of(request.code) if request.code else "",
         )
     groups = tuple(Line(text=shortened(group, 24)) for group in _groups(request)[:1])
-    return user_box(user.name, id=box_id, tone="ok", state=localized("authenticated", "인증됨"), chips=groups)
+    return user_box(user.name, id=box_id, tone="ok", state=localized("authenticated"), chips=groups)
 
 
 PICTURE = Picture(
     shared_words.AUTHENTICATION,
-    localized("See how a request's credentials are verified and which user they identify.",
-              "요청의 자격 증명을 무엇으로 확인하고 어느 사용자로 인정하는지 보여 줍니다."),
+    localized("See how a request's credentials are verified and which user they identify."),
     _draw, request_subjects(),
 )

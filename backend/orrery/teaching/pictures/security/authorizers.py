@@ -24,7 +24,7 @@ MOST_ACROSS = 2  # more authorizers stand one below the other
 _ALLOWED = re.compile(r"allowed by (\w+)(?:: (.*?))?(?: \(no opinion: [^)]*\))?", re.DOTALL)
 _POLICY_FIELD = re.compile(r'"(?:user|group|resource|nonResourcePath)": "([^"]+)"|"(readonly)": true')
 _SYMBOLS: dict[str, Symbol] = {NODE: "node", RBAC: "shield", ABAC: "file", WEBHOOK: "globe"}
-_NOTHING_FOUND = {RBAC: localized("no rule", "규칙 없음"), ABAC: localized("no match", "맞는 줄 없음")}
+_NOTHING_FOUND = {RBAC: localized("no rule"), ABAC: localized("no match")}
 
 
 def was_authorized(event: RequestAuthorized) -> bool:
@@ -56,7 +56,7 @@ def _row(request: JudgedRequest, *, alone: bool) -> Panel:
         if verdict is not None and not any(each.tone == "ok" for each in boxes):
             box = _allowing(box, verdict.reason) if mode == decider else _passing(box, request, verdict.reason)
         boxes.append(box)
-    server = localized("API server on {host}", "{host}의 API 서버", host=request.host)
+    server = localized("API server on {host}", host=request.host)
     graph = in_a_row(sender_box(request), *boxes, answer_box(request.code))
     if alone and len(boxes) > MOST_ACROSS:
         graph = graph.model_copy(update={"columns": (graph.columns[0], tuple(boxes), graph.columns[-1])})
@@ -68,7 +68,7 @@ def _allowing(box: Box, reason: str) -> Box:
     why = (found[2] or "") if found else ""
     if box.id == ABAC:
         why = " ".join("".join(each) for each in _POLICY_FIELD.findall(why))
-    state = localized("allows everything", "모두 허용") if box.id == ALWAYS_ALLOW else localized("allows", "허용")
+    state = localized("allows everything") if box.id == ALWAYS_ALLOW else localized("allows")
     return Box(
         id=box.id, title=box.id, symbol=box.symbol, tone="ok", state=state,
         lines=(Line(text=shortened(why, 24), mono=True),) if why else (),
@@ -77,19 +77,18 @@ def _allowing(box: Box, reason: str) -> Box:
 
 def _passing(box: Box, request: JudgedRequest, reason: str) -> Box:
     """An authorizer that did not allow the request. The refusal has the reasons of those that gave one."""
-    state, tone = _NOTHING_FOUND.get(box.id, localized("no opinion", "의견 없음")), "unknown"
+    state, tone = _NOTHING_FOUND.get(box.id, localized("no opinion")), "unknown"
     if box.id == WEBHOOK and "the webhook has failed" in reason:
         state, tone = shared_words.NO_ANSWER, "bad"
     elif box.id == ALWAYS_DENY:
-        state, tone = localized("allows nothing", "아무것도 허용 안 함"), "unknown" if allowed_by(request) else "bad"
+        state, tone = localized("allows nothing"), "unknown" if allowed_by(request) else "bad"
     elif box.id == NODE and "spec.nodeName field selector" in reason:
-        state = localized("only its own Pods", "자기 노드의 Pod만")
+        state = localized("only its own Pods")
     return Box.model_validate({"id": box.id, "title": box.id, "symbol": box.symbol, "state": state, "tone": tone})
 
 
 PICTURE = Picture(
-    localized("Authorizers", "권한 부여 순서"),
-    localized("See how each of the API server's authorizers responds to a request in turn.",
-              "API 서버가 차례로 묻는 권한 부여 방식과, 각각이 요청에 내린 판정을 보여 줍니다."),
+    localized("Authorizers"),
+    localized("See how each of the API server's authorizers responds to a request in turn."),
     _draw, request_subjects(was_authorized),
 )

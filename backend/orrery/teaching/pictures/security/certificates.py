@@ -31,10 +31,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         stored = run.projections.objects.get(CERTIFICATESIGNINGREQUESTS, "", name)
         if stored is None:
             raise NothingToDraw(
-                localized(
-                    "There is no such signing request. Choose another one.",
-                    "그런 서명 요청이 없습니다. 다른 것을 고르세요.",
-                )
+                localized("There is no such signing request. Choose another one.")
             )
         return _signing(run, stored.document)
     if nodes := asked.all("kubelet"):
@@ -42,10 +39,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     host = asked.one("host") or run.cluster.config.control_planes[0].name
     files = _files(run, host)
     if not files:
-        raise NothingToDraw(localized(
-            "This host has no control plane certificates. Choose another host.",
-            "이 호스트에는 컨트롤 플레인 인증서가 없습니다. 다른 호스트를 고르세요.",
-        ))
+        raise NothingToDraw(localized("This host has no control plane certificates. Choose another host."))
     return figure(_validity(run, files) if asked.one("host") else _tree(run, files, asked.all("authority")))
 
 
@@ -88,7 +82,7 @@ def _tree(run: PictureRun, files: Mapping[str, X509Certificate], only: list[str]
         signed[pki.KUBERNETES_CA].append(Box(
             id="kubelets", title=f"kubelet ×{len(kubelets)}", symbol="certificate", stack=len(kubelets),
             tone="bad" if count else authority_tone(pki.KUBERNETES_CA),
-            state=localized("{count} expired", "{count}개 만료됨", count=count) if count else "",
+            state=localized("{count} expired", count=count) if count else "",
         ))
     names = [name for name in signed if name in only] or list(signed)
     authorities = tuple(map(authority_box, names))
@@ -97,7 +91,7 @@ def _tree(run: PictureRun, files: Mapping[str, X509Certificate], only: list[str]
         for name in names
     )
     return Graph(columns=(authorities, groups), arrows=tuple(
-        Arrow(source=box.id, target=group.id, label=localized("signed", "서명"), tone=box.tone)
+        Arrow(source=box.id, target=group.id, label=localized("signed"), tone=box.tone)
         for box, group in zip(authorities, groups, strict=True)
     ))
 
@@ -107,7 +101,7 @@ def _validity(run: PictureRun, files: Mapping[str, X509Certificate]) -> Bars:
     spans = {file: (_run_ns(run, shown.not_before_s), _run_ns(run, shown.not_after_s)) for file, shown in files.items()}
     rows = tuple(
         Bar(title=file, result=time_left(now_ns, end_ns), stretches=(Stretch(
-            start=start_ns / SECOND, end=end_ns / SECOND, label=localized("valid", "유효"),
+            start=start_ns / SECOND, end=end_ns / SECOND, label=localized("valid"),
             tone=authority_tone(files[file].issuer),
         ),))
         for file, (start_ns, end_ns) in spans.items()
@@ -124,16 +118,13 @@ def _of_kubelets(run: PictureRun, nodes: list[str]) -> Bars:
     now_ns, loaded = run.kernel.now_ns, _loaded(run)
     events = [(node, event) for node in nodes for event in loaded.get(node, [])[-2:]]
     if not events:
-        raise NothingToDraw(localized(
-            "This kubelet has no client certificate. Choose another kubelet.",
-            "이 kubelet에는 클라이언트 인증서가 없습니다. 다른 것을 고르세요.",
-        ))
+        raise NothingToDraw(localized("This kubelet has no client certificate. Choose another kubelet."))
     low_ns = min(event.time_ns for _, event in events)
     high_ns = low_ns + (max(now_ns, min(event.expires_ns for _, event in events)) - low_ns) * 3 // 2
     rows = []
     for node, event in events:
         replaced, expires = event is not loaded[node][-1], event.expires_ns <= high_ns
-        label = localized("new certificate", "새 인증서") if event.renewed else shared_words.CERTIFICATE
+        label = localized("new certificate") if event.renewed else shared_words.CERTIFICATE
         rows.append(
             Bar(
                 title=shortened(node, 24),
@@ -149,7 +140,7 @@ def _of_kubelets(run: PictureRun, nodes: list[str]) -> Bars:
                         tone="unknown" if replaced else "ok" if event.renewed else "blue",
                     ),
                 ),
-                pins=(Pin(at=event.expires_ns / SECOND, label=localized("expires", "만료"), tone="bad"),)
+                pins=(Pin(at=event.expires_ns / SECOND, label=localized("expires"), tone="bad"),)
                 if expires
                 else (),
             )
@@ -163,19 +154,19 @@ def _signing(run: PictureRun, request: Mapping[str, Any]) -> Figure:
     names = subject_lines(subject.common_name, subject.organizations)
     issued = readable(base64.b64decode(dig(request, "status", "certificate") or "").decode("ascii", "replace"))
     asking = Box(
-        id="request", title=localized("Signing request", "서명 요청"), symbol="file", lines=names, tone="orange"
+        id="request", title=localized("Signing request"), symbol="file", lines=names, tone="orange"
     )
     approval: dict[str, Any] = {"state": "Pending", "tone": "wait"}
     if has_condition(request, "Denied"):
         approval = {"state": "Denied", "tone": "bad"}
     elif has_condition(request, "Approved"):
         approval = {"state": "Approved", "tone": "ok"}
-    approver = Box(id="approval", title=localized("Approval", "승인"), symbol="person", **approval)
-    title = localized("Certificate", "인증서")
+    approver = Box(id="approval", title=localized("Approval"), symbol="person", **approval)
+    title = localized("Certificate")
     if issued is None:
         failed = has_condition(request, "Failed")
         signer = Box(
-            id="signer", title=localized("Signature", "서명"), symbol="shield", faint=not failed,
+            id="signer", title=localized("Signature"), symbol="shield", faint=not failed,
             tone="bad" if failed else "plain", state="Failed" if failed else "",
         )
         certificate = Box(id="certificate", title=title, symbol="certificate", missing=True, tone="unknown")
@@ -185,7 +176,7 @@ def _signing(run: PictureRun, request: Mapping[str, Any]) -> Figure:
     boxes = (asking, approver, signer, certificate)
     graph = Graph(columns=tuple((box,) for box in boxes), arrows=tuple(
         Arrow(source=before.id, target=box.id, tone="blue", refused=box.tone == "bad",
-              label=localized("signs", "서명") if box is certificate else "")
+              label=localized("signs") if box is certificate else "")
         for before, box in pairwise(boxes if issued else boxes[:2])
     ))
     if issued is None:
@@ -195,21 +186,20 @@ def _signing(run: PictureRun, request: Mapping[str, Any]) -> Figure:
 
 def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
     for name in (pki.KUBERNETES_CA, pki.ETCD_CA, pki.FRONT_PROXY_CA):
-        yield f"authority:{name}", localized("Signed by {name}", "{name}의 서명", name=name)
+        yield f"authority:{name}", localized("Signed by {name}", name=name)
     for host in run.cluster.config.control_planes:
-        yield f"host:{host.name}", localized("Validity on {host}", "{host}의 유효 기간", host=host.name)
+        yield f"host:{host.name}", localized("Validity on {host}", host=host.name)
     for node in list(_loaded(run))[:MOST_SUBJECTS]:
-        yield f"kubelet:{node}", localized("kubelet on {node}", "{node}의 kubelet", node=node)
+        yield f"kubelet:{node}", localized("kubelet on {node}", node=node)
     for stored in run.projections.objects.all_of(CERTIFICATESIGNINGREQUESTS)[-MOST_SUBJECTS:]:
         yield (
             f"csr:{stored.name}",
-            localized("Signing request {name}", "서명 요청 {name}", name=shortened(stored.name, 40)),
+            localized("Signing request {name}", name=shortened(stored.name, 40)),
         )
 
 
 PICTURE = Picture(
-    localized("Certificates", "인증서"),
-    localized("See which authority signed each certificate. Choose a host to see how long its certificates are valid.",
-              "어느 인증 기관이 어느 인증서에 서명했는지 보여 줍니다. 호스트를 고르면 유효 기간이 나옵니다."),
+    localized("Certificates"),
+    localized("See which authority signed each certificate. Choose a host to see how long its certificates are valid."),
     _draw, _subjects,
 )

@@ -20,18 +20,18 @@ MOST_CLIENTS = 4
 MOST_SUITES = 3
 MOST_SUBJECTS = 30
 _OWNERS = {
-    CLIENT: localized("Client certificate", "클라이언트 인증서"),
-    SERVER: localized("Server certificate", "서버 인증서"),
+    CLIENT: localized("Client certificate"),
+    SERVER: localized("Server certificate"),
 }
 _REASONS = {
-    "unknown authority": localized("unknown authority", "모르는 인증 기관"),
-    "has expired": localized("not valid now", "유효 기간이 아님"),
-    NO_CERTIFICATE: localized("certificate required", "인증서 필요"),
+    "unknown authority": localized("unknown authority"),
+    "has expired": localized("not valid now"),
+    NO_CERTIFICATE: localized("certificate required"),
     "is valid for": shared_words.WRONG_NAME,
     "does not match": shared_words.WRONG_NAME,
-    "no cipher suite": localized("no common suite", "공통 스위트 없음"),
-    "unsupported versions": localized("no common version", "공통 버전 없음"),
-    "does not look like a TLS": localized("not TLS", "TLS가 아님"),
+    "no cipher suite": localized("no common suite"),
+    "unsupported versions": localized("no common version"),
+    "does not look like a TLS": localized("not TLS"),
 }
 
 
@@ -48,10 +48,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     wanted = asked.all("hello") or asked.all("handshake")
     events = [known[name] for name in wanted if name in known] if wanted else _recent(run, asked.since_ns)[-1:]
     if not events:
-        raise NothingToDraw(localized(
-            "There is no such handshake. Restart a component or type a kubectl command.",
-            "그런 핸드셰이크가 없습니다. 컴포넌트를 다시 시작하거나 kubectl 명령을 입력하세요.",
-        ))
+        raise NothingToDraw(localized("There is no such handshake. Restart a component or type a kubectl command."))
     first = events[0]
     if isinstance(first, TlsHandshake) and (asked.all("hello") or not first.version):
         return figure(_agreement(run, first))
@@ -97,12 +94,12 @@ def _certificate(run: PictureRun, event: HandshakeEvent, sender: str, box_id: st
     if not fields:
         return None
     if "subject" not in fields:
-        title = localized("no certificate", "인증서 없음")
+        title = localized("no certificate")
         return Box(
             id=box_id, title=title, symbol="certificate", missing=True, tone="bad" if event.refused else "unknown"
         )
     issuer, subject = fields["issuer"].removeprefix("CN="), fields["subject"]
-    signer = localized("signed by {name}", "{name} 서명", name=shortened(issuer, 26))
+    signer = localized("signed by {name}", name=shortened(issuer, 26))
     lines: tuple[Line, ...] = ()
     if alone and sender == CLIENT and "valid until" in fields:
         left = time_left(run.kernel.epoch_s * SECOND + event.time_ns, parse_time(fields["valid until"]))
@@ -130,7 +127,7 @@ def _presented(run: PictureRun, events: Sequence[HandshakeEvent]) -> Graph:
                 continue
             refused = refuser not in ("", sender)
             certificates.append(box)
-            accepted = "" if box.missing else localized("accepted", "수락")
+            accepted = "" if box.missing else localized("accepted")
             arrows += [
                 Arrow(source=owner.id, target=box.id, number=number if alone else 0, dashed=box.missing, tone="blue"),
                 Arrow(source=box.id, target=checker.id, refused=refused, dashed=box.missing,
@@ -139,7 +136,7 @@ def _presented(run: PictureRun, events: Sequence[HandshakeEvent]) -> Graph:
         if not event.messages:
             arrows.append(Arrow(source=client.id, target=server.id, label=_reason(event), tone="bad", refused=True))
     trusted = _fields(events[0], SERVER, "CertificateRequest").get("certificate_authorities", "").removeprefix("CN=")
-    text = localized("trusts {name}", "{name} 신뢰", name=shortened(trusted, 26))
+    text = localized("trusts {name}", name=shortened(trusted, 26))
     same = len({event.source for event in events}) == 1
     server = server.model_copy(
         update={
@@ -156,20 +153,20 @@ def _agreement(run: PictureRun, event: TlsHandshake) -> Graph:
     versions, suites = hello["supported_versions"].split(", "), hello["cipher_suites"].split(", ")
     is_new = tls.VERSIONS[-1] == event.version
     offered = [suite for suite in suites if (suite in tls.NEW_SUITES) == is_new]
-    client = _offer(event, CLIENT, localized("Client offers", "클라이언트가 제시"), versions, offered)
+    client = _offer(event, CLIENT, localized("Client offers"), versions, offered)
     if event.version:
         result = Box(
-            id="agreed", title=event.version, symbol="lock", tone="ok", state=localized("agreed", "합의"), round=True,
+            id="agreed", title=event.version, symbol="lock", tone="ok", state=localized("agreed"), round=True,
         )
     else:
         result = Box(
-            id="agreed", title=localized("No connection", "연결 실패"), state=_reason(event), tone="bad", round=True
+            id="agreed", title=localized("No connection"), state=_reason(event), tone="bad", round=True
         )
     sides = [client]
     if not event.server and event.source.endswith("/kube-apiserver"):
         policy = run.cluster.config.tls
         known = tls.VERSIONS[tls.VERSIONS.index(policy.least) :][::-1]
-        title = localized("API server accepts", "API 서버가 허용")
+        title = localized("API server accepts")
         sides.append(_offer(event, SERVER, title, known, tls.NEW_SUITES if is_new else policy.suites))
     arrows = tuple(
         Arrow(source=side.id, target=result.id, tone=result.tone, refused=not event.version) for side in sides
@@ -197,8 +194,8 @@ def _offer(event: TlsHandshake, side: str, title: str, versions: Sequence[str], 
         lines.append(Line(text=shared_words.AND_COUNT_MORE.filled({"count": len(suites) - len(shown)})))
     chips = tuple(Line(text=version, tone="ok" if version == event.version else "plain") for version in versions)
     return Border(id=side, title=title, tone="blue", items=(
-        Box(id=f"{side} versions", title=localized("Versions", "버전"), chips=chips),
-        Box(id=f"{side} suites", title=localized("Cipher suites", "암호화 스위트"), chips=tuple(lines)),
+        Box(id=f"{side} versions", title=localized("Versions"), chips=chips),
+        Box(id=f"{side} suites", title=localized("Cipher suites"), chips=tuple(lines)),
     ))
 
 
@@ -214,8 +211,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("TLS handshake", "TLS 핸드셰이크"),
-    localized("See which certificate each side of a connection presents, and where a handshake fails.",
-              "연결의 양쪽이 제시하는 인증서와, 핸드셰이크가 실패한 곳을 보여 줍니다."),
+    localized("TLS handshake"),
+    localized("See which certificate each side of a connection presents, and where a handshake fails."),
     _draw, _subjects,
 )

@@ -120,16 +120,12 @@ def judged_requests(run: PictureRun, asked: Asked, fits: Filter = bool) -> list[
     events = [event for event in wanted if isinstance(event, RequestAuthorized)]
     if asked.all("request") and not events:
         raise NothingToDraw(
-            localized(
-                "This request is no longer available. Choose another one.",
-                "이 요청은 더 이상 남아 있지 않습니다. 다른 요청을 고르세요.",
-            )
+            localized("This request is no longer available. Choose another one.")
         )
     events = events or _newest_first(run, fits, asked.since_ns)[:1]
     if not events:
         raise NothingToDraw(localized(
             "No matching request has been sent recently. Run a Deployment or type a kubectl command.",
-            "최근에 받은 요청이 없습니다. Deployment를 실행하거나 kubectl 명령을 입력하세요.",
         ))
     codes = {answer.call: answer.code for answer in run.projections.recent.of(RequestAudited)}
     return [JudgedRequest(run, event, codes.get(event.call, 0)) for event in events]
@@ -159,7 +155,7 @@ def user_box(user: str, **fields: Any) -> Box:
     """A person, a ServiceAccount or a component, by the name that people use."""
     known: dict[str, Any] = {"title": shortened(user, 24) or "?", "symbol": "person"}
     if user == ANONYMOUS:
-        known["title"] = localized("anonymous", "익명")
+        known["title"] = localized("anonymous")
     elif user.startswith(NODE_PREFIX):
         known = {"title": "kubelet", "kind": shortened(user.removeprefix(NODE_PREFIX), 24), "symbol": "kubelet"}
     elif user.startswith(ACCOUNT_PREFIX):

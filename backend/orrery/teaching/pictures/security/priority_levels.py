@@ -49,7 +49,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     servers = _servers(run)
     if not servers:
         raise NothingToDraw(
-            localized("No API server is running. Restart one.", "실행 중인 API 서버가 없습니다. 다시 시작하세요.")
+            localized("No API server is running. Restart one.")
         )
     users, recent = asked.all("user")[:MOST_USERS], run.projections.recent
     busy = Counter(event.source for event in recent.of(RequestQueued, asked.since_ns))
@@ -96,17 +96,17 @@ def _ways(requests: dict[str, _Requests], levels: dict[str, PriorityLevel]) -> G
         level = levels[found.level]
         sender = user_box(user, kind="")
         queue = Box(
-            id=f"queues {user}", title=localized("Its queues", "자기 큐"), chips=_chips(found.waiting, "wait"),
+            id=f"queues {user}", title=localized("Its queues"), chips=_chips(found.waiting, "wait"),
             tone="wait" if found.waiting else "plain", state="" if found.waiting else shared_words.EMPTY,
         ) if level.queues else Box(
-            id=f"queues {user}", title=localized("No queue", "큐 없음"), missing=True,
+            id=f"queues {user}", title=localized("No queue"), missing=True,
             tone="bad" if found.rejected else "unknown", state=f"429 ×{found.rejected}" if found.rejected else "",
         )
         seats[level.name] = Box(
             id=f"level {level.name}",
-            kind=localized("Priority level", "우선순위 레벨"),
+            kind=localized("Priority level"),
             title=shortened(level.name, 24),
-            state=localized("seats: {count}", "자리 {count}개", count="∞" if level.is_exempt else level.limit),
+            state=localized("seats: {count}", count="∞" if level.is_exempt else level.limit),
             tone="blue",
             chips=(_chips(level.in_use, "orange") + _chips(level.limit - level.in_use, "plain"))[:MOST_CHIPS],
         )
@@ -131,9 +131,9 @@ def _stacked(*parts: tuple[int, str, Tone]) -> tuple[Stretch, ...]:
 def _outcomes(requests: dict[str, _Requests]) -> Bars:
     rows = tuple(
         Bar(title=user_box(user).title, stretches=_stacked(
-            (found.answered, localized("{count} served", "{count}개 응답", count=found.answered), "ok"),
+            (found.answered, localized("{count} served", count=found.answered), "ok"),
             (found.waiting, shared_words.WAITING.filled({"count": found.waiting}), "wait"),
-            (found.rejected, localized("{count} rejected", "{count}개 거부", count=found.rejected), "bad"),
+            (found.rejected, localized("{count} rejected", count=found.rejected), "bad"),
         ))
         for user, found in requests.items()
     )
@@ -145,10 +145,10 @@ def _all_levels(levels: list[PriorityLevel]) -> Bars:
         Bar(
             title=shortened(level.name, 24),
             stretches=_stacked(
-                (level.in_use, localized("{count} taken", "{count}개 사용", count=level.in_use), "orange"),
+                (level.in_use, localized("{count} taken", count=level.in_use), "orange"),
                 (
                     free := level.limit - level.in_use,
-                    localized("{count} free seats", "빈 자리 {count}개", count=free),
+                    localized("{count} free seats", count=free),
                     "plain",
                 ),
                 (level.waiting, shared_words.WAITING.filled({"count": level.waiting}), "wait"),
@@ -169,8 +169,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Priority levels", "우선순위 레벨"),
-    localized("See how an API server uses seats and queues to share its capacity among clients.",
-              "API 서버가 클라이언트들에게 처리 능력을 나누는 자리와 큐를 보여 줍니다."),
+    localized("Priority levels"),
+    localized("See how an API server uses seats and queues to share its capacity among clients."),
     _draw, _subjects,
 )

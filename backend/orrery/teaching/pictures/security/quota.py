@@ -28,21 +28,16 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     quota = known.get(asked.one("quota") or next(iter(known), ""))
     hard = dig(quota.document, "status", "hard") if quota else None
     if quota is None or not hard:
-        raise NothingToDraw(localized(
-            "There is no such quota. Create one with 'kubectl create quota'.",
-            "그런 쿼터가 없습니다. 'kubectl create quota'로 만드세요.",
-        ))
+        raise NothingToDraw(localized("There is no such quota. Create one with 'kubectl create quota'."))
     rows = tuple(_bar(run, quota, name, asked.since_ns) for name in list(hard)[:MOST_RESOURCES])
-    label = localized("limit {limit}", "한도 {limit}", limit=", ".join(map(str, hard.values())))
-    rules = [Pin(at=1, label=label if len(hard) == 1 else localized("limit", "한도"), tone="orange")]
+    label = localized("limit {limit}", limit=", ".join(map(str, hard.values())))
+    rules = [Pin(at=1, label=label if len(hard) == 1 else localized("limit"), tone="orange")]
     if len(hard) == 1:
         rules += _earlier_limit(run, quota, next(iter(hard)), asked.since_ns)
     high = max([1.1, *(stretch.end for row in rows for stretch in row.stretches)])
     bars = Panel(
         body=Bars(rows=rows, high=min(high, 3), rules=tuple(rules)),
-        title=localized(
-            "Quota for namespace {name}", "{name} 네임스페이스의 쿼터", name=shortened(quota.namespace, 32)
-        ),
+        title=localized("Quota for namespace {name}", name=shortened(quota.namespace, 32)),
     )
     owners = [each for each in run.projections.objects.all_of(DEPLOYMENTS) if each.namespace == quota.namespace]
     if not owners:
@@ -59,7 +54,7 @@ def _earlier_limit(run: PictureRun, quota: Stored, name: str, since_ns: int) -> 
     now = quantity.nano(quota.document["status"]["hard"][name])
     if before is None or quantity.nano(before) >= now:
         return []
-    label = localized("was {limit}", "이전 {limit}", limit=str(before))
+    label = localized("was {limit}", limit=str(before))
     return [Pin(at=quantity.nano(before) / now, label=label, tone="unknown")]
 
 
@@ -69,9 +64,9 @@ def _bar(run: PictureRun, quota: Stored, name: str, since_ns: int) -> Bar:
     end = quantity.nano(used) / whole
     stretches = _of_pods(run, quota, name, whole, quantity.nano(used))
     if end and not stretches:
-        stretches = [Stretch(start=0, end=end, label=localized("used", "사용 중"), tone="blue")]
+        stretches = [Stretch(start=0, end=end, label=localized("used"), tone="blue")]
     if end < 1 and quantity.nano(limit):
-        stretches.append(Stretch(start=end, end=1, label=localized("free", "남음"), hollow=True))
+        stretches.append(Stretch(start=end, end=1, label=localized("free"), hollow=True))
     if (wanted := _refused(run, quota, name, since_ns)) and quantity.nano(used) + wanted > quantity.nano(limit):
         start = max(end, 1)
         stretches.append(Stretch(
@@ -115,10 +110,10 @@ def _deployment(stored: Stored) -> Box:
     refused = any(each["type"] == "ReplicaFailure" for each in conditions)
     existing = dig(stored.document, "status", "replicas") or 0
     chips = tuple(Line(text="Pod", tone="ok" if at < ready else "wait") for at in range(min(existing, MOST_CHIPS)))
-    missing = localized("{count} never created", "{count}개 생성 안 됨", count=wanted - existing)
+    missing = localized("{count} never created", count=wanted - existing)
     return Box(
         id=stored.id, address=f"object:{stored.id}", kind="Deployment", title=shortened(stored.name, 24), chips=chips,
-        state=localized("{ready} of {wanted} running", "{wanted}개 중 {ready}개 실행", ready=ready, wanted=wanted),
+        state=localized("{ready} of {wanted} running", ready=ready, wanted=wanted),
         tone="ok" if ready >= wanted else "wait",
         lines=(Line(text=missing, tone="bad"),) if refused and wanted > existing else (),
     )
@@ -130,8 +125,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Quota", "쿼터"),
-    localized("See how much of a ResourceQuota is in use, and what was rejected for exceeding it.",
-              "ResourceQuota를 얼마나 썼고 무엇이 들어가지 못했는지 보여 줍니다."),
+    localized("Quota"),
+    localized("See how much of a ResourceQuota is in use, and what was rejected for exceeding it."),
     _draw, _subjects,
 )

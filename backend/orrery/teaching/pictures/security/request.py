@@ -50,12 +50,12 @@ def _seats(request: JudgedRequest) -> Box | None:
     """Flow control is drawn only when it refuses."""
     if request.denial is None or request.denial.stage != "priority and fairness":
         return None
-    return _check(request, (request.denial.stage,), localized("Fairness", "공정성"), localized("no seat", "자리 없음"))
+    return _check(request, (request.denial.stage,), localized("Fairness"), localized("no seat"))
 
 
 def _authorization(request: JudgedRequest) -> Box:
-    refusal = shared_words.ERROR if request.code == 500 else localized("not allowed", "허용 안 됨")
-    return _check(request, ("authorization",), localized("Authorization", "권한 부여"), allowed_by(request) or refusal)
+    refusal = shared_words.ERROR if request.code == 500 else localized("not allowed")
+    return _check(request, ("authorization",), localized("Authorization"), allowed_by(request) or refusal)
 
 
 def _admission(request: JudgedRequest) -> Box | None:
@@ -75,8 +75,7 @@ def _admission(request: JudgedRequest) -> Box | None:
 
 
 PICTURE = Picture(
-    localized("Request", "요청"),
-    localized("Follow a request through the API server's checks and see whether any of them rejected it.",
-              "요청이 API 서버의 어느 검사를 통과했고 어디서 거부되었는지 보여 줍니다."),
+    localized("Request"),
+    localized("Follow a request through the API server's checks and see whether any of them rejected it."),
     _draw, request_subjects(),
 )

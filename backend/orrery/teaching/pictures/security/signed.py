@@ -17,7 +17,7 @@ def authority_tone(name: str) -> Tone:
 
 def authority_box(name: str) -> Box:
     return Box(
-        id=f"authority:{name}", kind=localized("Authority", "인증 기관"), title=shortened(name, 28), symbol="shield",
+        id=f"authority:{name}", kind=localized("Authority"), title=shortened(name, 28), symbol="shield",
         tone=authority_tone(name),
     )
 
@@ -36,12 +36,12 @@ def duration(time_ns: int) -> str:
     if seconds < 100 * 60:
         return shared_words.MINUTES.filled({"count": round(seconds / 60)})
     if seconds < 48 * 3600:
-        return localized("{count} h", "{count}시간", count=round(seconds / 3600))
-    return localized("{count} days", "{count}일", count=round(seconds / 86_400))
+        return localized("{count} h", count=round(seconds / 3600))
+    return localized("{count} days", count=round(seconds / 86_400))
 
 
 def time_left(run_ns: int, end_ns: int) -> Line:
     """How long a certificate is still valid."""
     if end_ns < run_ns:
         return Line(text=shared_words.EXPIRED, tone="bad")
-    return Line(text=localized("{time} left", "{time} 남음", time=duration(end_ns - run_ns)), tone="ok")
+    return Line(text=localized("{time} left", time=duration(end_ns - run_ns)), tone="ok")

@@ -86,18 +86,14 @@ async def renew(call: KubeadmCall) -> None:
         client = call.host.kernel.hosts[call.config.client.name]
         client.disk.install(KUBECONFIG_PATH, call.host.disk.read(ADMIN_PATH) or b"")
         call.warn(call.shell.translated(localized(
-            "-- copied to {host}:{path} for kubectl to use --",
-            "-- kubectl이 쓰는 {host}:{path}에도 복사했습니다 --",
-            host=call.config.client.name, path=KUBECONFIG_PATH,
+            "-- copied to {host}:{path} for kubectl to use --", host=call.config.client.name, path=KUBECONFIG_PATH,
         )))
 
 
 def _require_control_plane(call: KubeadmCall) -> None:
     if call.control_plane is None:
         raise InputError(call.shell.translated(localized(
-            "this host is not a control-plane node; run ssh {host} first",
-            "컨트롤 플레인이 아닙니다. 먼저 ssh {host}를 실행하세요",
-            host=call.config.control_planes[0].name,
+            "this host is not a control-plane node; run ssh {host} first", host=call.config.control_planes[0].name,
         )))
 
 

@@ -66,7 +66,5 @@ def is_refusal(teller: Storyteller) -> bool:
 
 def changed_again(write: PersonWrite) -> str:
     return localized(
-        "A later action has changed {name} again, which replaces this goal.",
-        "이후의 작업이 {name}(을/를) 다시 바꿔 이 목표는 대체되었습니다.",
-        name=short(write.stored.name),
+        "A later action has changed {name} again, which replaces this goal.", name=short(write.stored.name),
     )

@@ -20,7 +20,7 @@ from orrery.run.words.reasons import clause
 
 MEASURES_NS = 50 * SECOND  # until the metrics, and the autoscaler's next check, reflect a change
 STORES_NS = SECOND // 5  # until the autoscaler has stored its measurement, and the Pods have changed
-_SETTLED = localized("Settled", "안정")
+_SETTLED = localized("Settled")
 _REASONS = (
     reasons.MetricsMissing, reasons.TargetUnusable, reasons.ScalingDisabled, reasons.ReplicasStabilized,
     reasons.ScalingSlowed, reasons.ReplicasLimited, reasons.MetricsFollowed,
@@ -86,21 +86,19 @@ class AutoscalingTeller(CommandTeller):
         about = [f"object:{self._autoscaler.id}", self.workloads[0].address]
         if write.stored.resource is HORIZONTALPODAUTOSCALERS:
             title, sentence = (
-                localized("Autoscaler", "오토스케일러"),
+                localized("Autoscaler"),
                 localized(
                     "From now on an autoscaler sets the replicas of {name}, between {least} and {most}, according to "
                     "the load.",
-                    "이제부터 오토스케일러가 부하에 따라 {name}의 레플리카를 {least}개에서 {most}개 사이로 조정합니다.",
                     name=name, least=dig(write.after, "spec", "minReplicas", default=1),
                     most=dig(write.after, "spec", "maxReplicas", default=1),
                 ),
             )
         else:
             was, now = _clients(write.before), _clients(None if write.is_deletion else write.after)
-            title = localized("More load", "부하 증가") if now > was else localized("Less load", "부하 감소")
+            title = localized("More load") if now > was else localized("Less load")
             sentence = localized(
                 "The number of {client} Pods, which send the requests, goes from {was} to {now}.",
-                "요청을 보내는 {client} Pod가 {was}개에서 {now}개가 됩니다.",
                 client=short(write.stored.name), was=was, now=now,
             )
         return OF_WORKLOAD.filled({"title": title, "name": name}), StepText("opening", title, sentence, about=about)
@@ -123,16 +121,12 @@ class AutoscalingTeller(CommandTeller):
         elif self.story.quiet_ns >= SECOND and len(self.story.steps) == 1:
             self.story.tell(
                 StepText(
-                    "measuring", localized("Measuring", "측정"),
+                    "measuring", localized("Measuring"),
                     localized(
                         "Every 15 s, the autoscaler compares what the Pods of {name} use with its target.",
-                        "오토스케일러는 15초마다 {name} Pod의 사용량을 목표와 비교합니다.",
                         name=target.name,
                     ),
-                    localized(
-                        "The measurements are collected at intervals too, so they lag behind the load.",
-                        "측정값도 주기적으로 수집되므로 실제 부하보다 늦습니다.",
-                    ),
+                    localized("The measurements are collected at intervals too, so they lag behind the load."),
                     "wait", about,
                 )
             )
@@ -151,16 +145,12 @@ class AutoscalingTeller(CommandTeller):
         if not isinstance(reason, reasons.AutoscalerReason):
             return
         reading = getattr(reason, "reading", None)
-        change = localized(
-            "So the autoscaler goes from {was} to {now}.",
-            "그래서 오토스케일러가 {now}로 조정합니다(기존 {was}개).",
-            was=was, now=has_pods(target.wanted),
-        )
+        change = localized("So the autoscaler goes from {was} to {now}.", was=was, now=has_pods(target.wanted))
         sentence = both(_measured(reading), change) if reading is not None else as_sentence(clause(reason))
-        title = localized("Scale up", "확장") if target.wanted > was else localized("Scale down", "축소")
+        title = localized("Scale up") if target.wanted > was else localized("Scale down")
         key = "scaled"
         if self.story.has(key):
-            key, title = "rescaled", localized("Again", "추가 조정")
+            key, title = "rescaled", localized("Again")
         decision = measured(reading, scales_to(target.wanted)) if reading is not None else None
         text = StepText(key, title, sentence, as_sentence(clause(reason)), about=about, decision=decision)
         self.story.tell(text, is_open=True)
@@ -173,8 +163,7 @@ class AutoscalingTeller(CommandTeller):
                     localized(
                         "The load now needs only {needed}, but it might return, so the autoscaler waits up to {time} "
                         "to scale down.",
-                        "지금은 {needed}면 충분하지만 부하가 돌아올 수 있어, 오토스케일러는 최대 {time} 기다린 뒤 "
-                        "줄입니다.", needed=has_pods(max(1, reason.reading.replicas)),
+                        needed=has_pods(max(1, reason.reading.replicas)),
                         time=duration(reason.window_s * SECOND),
                     )
                     if reason.reading.replicas < reason.replicas
@@ -191,15 +180,9 @@ class AutoscalingTeller(CommandTeller):
             case reasons.MetricsFollowed(reading) | reasons.ReplicasLimited(reasons.MetricReading() as reading):
                 limit = getattr(reason, "setting", "")
                 kept = (
-                    localized(
-                        "{name} stays at {pods}, the autoscaler's {limit}.",
-                        "{name}(은/는) 오토스케일러의 {limit}인 {pods}로 유지됩니다.",
-                    )
+                    localized("{name} stays at {pods}, the autoscaler's {limit}.")
                     if limit
-                    else localized(
-                        "{name} stays at {pods}, which suits that load.",
-                        "{name}(은/는) 이 부하에 맞는 {pods}로 유지됩니다.",
-                    )
+                    else localized("{name} stays at {pods}, which suits that load.")
                 )
                 parts = {"name": target.name, "pods": has_pods(target.wanted), "limit": limit}
                 self.conclude(_SETTLED, both(_measured(reading), kept.filled(parts)), whole, about)
@@ -212,7 +195,6 @@ class AutoscalingTeller(CommandTeller):
                             localized(
                                 "The autoscaler gets no usable measurements for {name}, so it leaves the replicas "
                                 "alone.",
-                                "오토스케일러가 {name}의 측정값을 얻지 못해 레플리카를 그대로 둡니다.",
                                 name=target.name,
                             ),
                         ),
@@ -225,11 +207,9 @@ def _measured(reading: reasons.MetricReading) -> str:
     if not reading.is_percent:
         return localized(
             "The last reading of {metric} is {value}; the target is {target}.",
-            "최근 {metric} 측정값은 {value}, 목표는 {target}입니다.",
             metric=short(reading.metric), value=reading.value, target=reading.target,
         )
     return localized(
         "The last reading is {value} % of the requested {metric}; the target is {target} %.",
-        "최근 측정값은 {metric} 요청량의 {value}%이고 목표는 {target}%입니다.",
         value=reading.value, metric="CPU" if reading.metric == "cpu" else short(reading.metric), target=reading.target,
     )

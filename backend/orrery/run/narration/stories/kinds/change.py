@@ -31,20 +31,13 @@ from orrery.run.words.names import cut
 
 CLEANS_UP_NS = 60 * SECOND
 _BOOKKEEPING = ("status", "resourceVersion", "generation", "managedFields")
-_WATCHED = localized(
-    "The API server only stores objects. Other components watch it, and react to what concerns them.",
-    "API 서버는 오브젝트를 저장할 뿐이고, 다른 컴포넌트가 이를 지켜보다가 자기 일에 반응합니다.",
-)
+_WATCHED = localized("The API server only stores objects. Other components watch it, and react to what concerns them.")
 # What an object of a kind means, when it is created or changed.
 _MEANINGS = {
     "NetworkPolicy": localized(
         "In the directions that a policy covers, its Pods only have the traffic that some policy allows.",
-        "정책이 선택한 Pod는 해당 방향(인그레스/이그레스)에서 하나 이상의 정책이 허용한 트래픽만 쓸 수 있습니다.",
     ),
-    "ResourceQuota": localized(
-        "The API server checks a quota when something is created, so existing Pods stay.",
-        "쿼터는 API 서버가 생성 시점에 검사하므로 기존 Pod는 그대로 남습니다.",
-    ),
+    "ResourceQuota": localized("The API server checks a quota when something is created, so existing Pods stay."),
 }
 
 
@@ -64,32 +57,22 @@ class ChangeTeller(CommandTeller):
         if write.before is None:
             title, sentence = (
                 CREATE.filled({"subject": subject}),
-                localized(
-                    "The API server checks the request and stores {subject} in etcd.",
-                    "API 서버가 요청을 검사해 {subject}(을/를) etcd에 저장합니다.",
-                    subject=subject,
-                ),
+                localized("The API server checks the request and stores {subject} in etcd.", subject=subject),
             )
         elif write.is_deletion:
             title = DELETE.filled({"subject": subject})
             sentence = (
-                localized(
-                    "The API server removes {subject} from etcd.",
-                    "API 서버가 {subject}(을/를) etcd에서 지웁니다.",
-                    subject=subject,
-                )
+                localized("The API server removes {subject} from etcd.", subject=subject)
                 if write.after is None
                 else localized(
                     "The API server marks {subject} for deletion. It stays until its clean-up is finished.",
-                    "API 서버가 {subject}(을/를) 삭제 대상으로 표시합니다. 정리가 끝날 때까지는 남아 있습니다.",
                     subject=subject,
                 )
             )
         else:
-            title = localized("Change {subject}", "{subject} 변경", subject=subject)
+            title = localized("Change {subject}", subject=subject)
             sentence = _of_node(write) or localized(
                 "The API server stores a change to {subject}: {fields}.",
-                "API 서버가 {subject}의 변경을 저장합니다: {fields}.",
                 subject=subject, fields=cut(", ".join(_changed(write.before, write.after, "")) or "metadata", 50),
             )
         about = [_address(each) for each in self.writes]
@@ -129,16 +112,14 @@ class ChangeTeller(CommandTeller):
 
     def _effect(self) -> str:
         if self.workloads and all(each.is_gone for each in self.workloads):
-            return localized("The Pods that it affected are gone too.", "영향을 받은 Pod도 사라졌습니다.")
+            return localized("The Pods that it affected are gone too.")
         if self.workloads:
             return localized(
-                "All Pods of {names} are ready.",
-                "{names}의 Pod가 모두 준비되었습니다.",
-                names=names(each.name for each in self.workloads if not each.is_gone),
+                "All Pods of {names} are ready.", names=names(each.name for each in self.workloads if not each.is_gone),
             )
         if self.story.has("bind"):
-            return localized("A Pod that was waiting has a node now.", "기다리던 Pod가 노드를 배정받았습니다.")
-        return localized("No Pod had to be started or stopped.", "시작하거나 종료해야 하는 Pod는 없었습니다.")
+            return localized("A Pod that was waiting has a node now.")
+        return localized("No Pod had to be started or stopped.")
 
     def _conclude(self, document: Object) -> None:
         inquiry, about = self.sources.inquire(), [_address(self.writes[0])]
@@ -159,7 +140,6 @@ class ChangeTeller(CommandTeller):
 def _tolerating(pod: Object, reason: EvictionAwaited) -> StepText:
     sentence = localized(
         "{pod} tolerates the taint for only {time}, and is evicted after that.",
-        "{pod}(은/는) 이 테인트를 {time} 동안만 용인하며, 그 뒤에는 축출됩니다.",
         pod=called(pod), time=duration(reason.toleration_s * SECOND),
     )
     setting = settings.toleration(reason.toleration_s)
@@ -170,7 +150,6 @@ def _meaning(write: PersonWrite) -> str:
     if write.kind in ("ConfigMap", "Secret") and write.before is not None:
         return localized(
             "Environment variables keep their old values until a container restarts; mounted files follow later.",
-            "환경 변수는 컨테이너가 재시작될 때까지 이전 값을 유지하고, 마운트된 파일은 조금 뒤에 바뀝니다.",
         )
     return _MEANINGS.get(write.kind, "")
 
@@ -185,16 +164,10 @@ def _of_node(write: PersonWrite) -> str:
     was, now = (dig(each, "spec", "unschedulable", default=False) for each in (write.before, write.after))
     if write.kind == "Node" and was != now:
         return (
-            localized(
-                "{node} is cordoned, so the scheduler gives it no new Pods. Its running Pods stay.",
-                "{node}(이/가) cordon되어 스케줄러가 새 Pod를 주지 않습니다. 실행 중인 Pod는 남습니다.",
-                node=node,
-            )
+            localized("{node} is cordoned, so the scheduler gives it no new Pods. Its running Pods stay.", node=node)
             if now
             else localized(
-                "{node} is uncordoned, so it can get new Pods again. Running Pods do not move there.",
-                "{node}(이/가) uncordon되어 다시 새 Pod를 받을 수 있습니다. 실행 중인 Pod가 옮겨 오지는 않습니다.",
-                node=node,
+                "{node} is uncordoned, so it can get new Pods again. Running Pods do not move there.", node=node,
             )
         )
     had, has = (dig(each, "spec", "taints", default=()) for each in (write.before, write.after))
@@ -202,15 +175,9 @@ def _of_node(write: PersonWrite) -> str:
     if taint is None:
         return ""
     form = (
-        localized(
-            "{node} gets the taint {key}, which deletes all Pods there that do not tolerate it.",
-            "{node}에 {key} 테인트가 붙어, 이를 용인하지 않는 Pod는 모두 삭제됩니다.",
-        )
+        localized("{node} gets the taint {key}, which deletes all Pods there that do not tolerate it.")
         if taint.get("effect") == "NoExecute"
-        else localized(
-            "{node} gets the taint {key}, so new Pods avoid it unless they tolerate that.",
-            "{node}에 {key} 테인트가 붙어, 이를 용인하지 않는 새 Pod는 이 노드를 피합니다.",
-        )
+        else localized("{node} gets the taint {key}, so new Pods avoid it unless they tolerate that.")
     )
     return form.filled({"node": node, "key": short(str(taint.get("key")))})
 

@@ -20,8 +20,8 @@ from orrery.run.words import settings
 LOOP, HANG, LEAK = "crash-loop", "hang-container", "leak-memory"
 SETTLES_NS = SECOND  # until the stored status follows the container
 GROWS_NS = 30 * SECOND  # until a leak is plain to see
-_TITLES = {HANG: localized("Hung", "응답 없음"), LEAK: localized("Leaking", "메모리 누수")}
-_BACK_OFF = localized("Back-off", "백오프")
+_TITLES = {HANG: localized("Hung"), LEAK: localized("Leaking")}
+_BACK_OFF = localized("Back-off")
 
 
 def _pod_of(sources: StorySources, fault: ObservedFault) -> Object | None:
@@ -61,53 +61,43 @@ class ContainerTeller(InjectionTeller):
         elif event.state == "exited" and event.reason == "OOMKilled":
             self._tell(
                 "killed", "OOMKilled",
-                localized(
-                    "The container has used up the memory that it may have, so the Linux kernel kills it.",
-                    "컨테이너가 쓸 수 있는 메모리를 다 써서 리눅스 커널이 강제 종료합니다.",
-                ),
+                localized("The container has used up the memory that it may have, so the Linux kernel kills it."),
                 localized(
                     "A container that exceeds its CPU limit is only slowed down, but memory cannot be taken back.",
-                    "CPU 한도를 넘은 컨테이너는 느려질 뿐이지만, 메모리는 회수할 수 없습니다.",
                 ),
                 by_kubelet=False,
             )
         elif event.state == "running":
             self._restarted_ns = event.time_ns
             self._tell(
-                "restarted", localized("Restarted", "재시작"),
+                "restarted", localized("Restarted"),
                 localized(
                     "The kubelet restarts the container in the same Pod. It needs no scheduler or controller for that.",
-                    "kubelet이 같은 Pod에서 컨테이너를 다시 시작합니다. 스케줄러나 컨트롤러는 필요하지 않습니다.",
                 ),
-                localized(
-                    "The Pod keeps its name, its node and its address.", "Pod의 이름과 노드, 주소는 그대로입니다."
-                ),
+                localized("The Pod keeps its name, its node and its address."),
             )
 
     def _probe_failed(self, probe: str) -> None:
         setting = localized(
             "A probe is a regular check by the kubelet. It has to fail several times in a row ({setting}).",
-            "프로브는 kubelet이 주기적으로 하는 검사이며, 여러 번 연속으로 실패해야 조치가 취해집니다({setting}).",
             setting=settings.probe(self._spec, probe, passes=False),
         )
         if probe == "readiness":
             self._tell(
-                probe, localized("Not ready", "준비 안 됨"),
+                probe, localized("Not ready"),
                 localized(
                     "The readiness probe gets no answer, so the Pod stops receiving requests. That does not restart "
                     "it.",
-                    "readiness 프로브에 응답이 없어 Pod가 요청을 받지 않게 됩니다. 이것만으로는 재시작되지 않습니다.",
                 ),
                 setting,
             )
         else:
             self._tell(
-                probe, localized("Not alive", "활성 검사 실패"),
+                probe, localized("Not alive"),
                 localized(
                     "The {probe} probe gets no answer, so the kubelet stops the container, by force after its grace "
                     "period.",
-                    "{probe} 프로브에 응답이 없어 kubelet이 컨테이너를 종료합니다. 유예 시간이 지나면 강제로 "
-                    "종료합니다.", probe=probe,
+                    probe=probe,
                 ),
                 setting,
             )
@@ -141,15 +131,12 @@ class ContainerTeller(InjectionTeller):
     def _open(self) -> None:
         outage = self.outage()
         means = (
-            localized(
-                "Its process still exists, so Kubernetes notices nothing yet.",
-                "프로세스는 살아 있어 쿠버네티스는 아직 모릅니다.",
-            )
+            localized("Its process still exists, so Kubernetes notices nothing yet.")
             if self.fault.name == HANG
             else ""
         )
         harm = with_causes(outage.title, ()) if outage is not None else ""
-        title = _TITLES.get(self.fault.name, localized("Crashed", "비정상 종료"))
+        title = _TITLES.get(self.fault.name, localized("Crashed"))
         sentence = both(both(self.fault.sentence, harm), means)
         self.story.tell(StepText("outage" if harm else "opening", title, sentence, tone="bad", about=self._about))
 
@@ -167,7 +154,6 @@ class ContainerTeller(InjectionTeller):
                 "back-off", _BACK_OFF,
                 localized(
                     "The container has crashed before, so the kubelet waits {time} before it restarts it.",
-                    "컨테이너가 전에도 종료된 적이 있어 kubelet이 {time} 기다린 뒤 다시 시작합니다.",
                     time=duration(round(reason.back_off_s * SECOND)),
                 ),
             )
@@ -178,12 +164,10 @@ class ContainerTeller(InjectionTeller):
                 localized(
                     "It crashes again and again, so the kubelet waits twice as long before each restart, up to 5 "
                     "minutes.",
-                    "계속 비정상 종료되므로 kubelet이 재시작 전 대기 시간을 두 배씩, 최대 5분까지 늘립니다.",
                 ),
                 localized(
                     "The Pod still exists, so no controller replaces it. It stays like this until the program is "
                     "fixed.",
-                    "Pod 자체는 남아 있어 컨트롤러가 대체하지 않습니다. 프로그램을 고칠 때까지 이 상태가 이어집니다.",
                 ),
                 "bad", self._about,
             )
@@ -212,13 +196,11 @@ class ContainerTeller(InjectionTeller):
         sentence = (
             localized(
                 "Its liveness probe still passes, so nothing restarts {pod}. It hangs until you repair or delete it.",
-                "liveness 프로브는 여전히 통과하므로 {pod}(은/는) 재시작되지 않습니다. 복구하거나 삭제해야 합니다.",
                 pod=self._name,
             )
             if has_liveness
             else localized(
                 "{pod} has no liveness probe, so nothing restarts it. It hangs until you repair or delete it.",
-                "{pod}에는 liveness 프로브가 없어 재시작되지 않습니다. 복구하거나 삭제해야 합니다.",
                 pod=self._name,
             )
         )
@@ -232,25 +214,19 @@ class ContainerTeller(InjectionTeller):
         sentence = (
             localized(
                 "Unless the node runs short, nothing steps in below the container's memory limit of {limit}.",
-                "노드의 메모리가 부족하지 않은 한, 메모리 한도 {limit} 미만에서는 아무 조치도 없습니다.",
                 limit=short(str(limit)),
             )
             if limit
-            else localized(
-                "The container has no memory limit, so it can grow until its node runs short.",
-                "컨테이너에 메모리 한도가 없어 노드의 메모리가 부족해질 때까지 사용량이 늘 수 있습니다.",
-            )
+            else localized("The container has no memory limit, so it can grow until its node runs short.")
         )
-        self._tell("grows", localized("Growing", "증가"), sentence, by_kubelet=False)
+        self._tell("grows", localized("Growing"), sentence, by_kubelet=False)
 
     def _after_its_end(self, pod: Object | None) -> None:
         if dig(pod, "status", "reason") == "Evicted":
             self._tell(
                 "evicted", EVICTED,
                 localized(
-                    "The node runs short of memory, so its kubelet evicts {pod} to protect the others.",
-                    "노드의 메모리가 부족해져, kubelet이 다른 Pod를 보호하려고 {pod}(을/를) 축출합니다.",
-                    pod=self._name,
+                    "The node runs short of memory, so its kubelet evicts {pod} to protect the others.", pod=self._name,
                 ),
             )
         self.workloads = [each for each in self._owners if each.kind != "Pod"]
@@ -260,11 +236,7 @@ class ContainerTeller(InjectionTeller):
             self.story.end(
                 StepText(
                     "result", NOT_REPLACED,
-                    localized(
-                        "{pod} has ended for good, and no controller replaces it.",
-                        "{pod}(이/가) 완전히 종료되었고, 이를 대체할 컨트롤러는 없습니다.",
-                        pod=self._name,
-                    ),
+                    localized("{pod} has ended for good, and no controller replaces it.", pod=self._name),
                     tone="bad", about=self._about,
                 )
             )
@@ -274,7 +246,6 @@ class ContainerTeller(InjectionTeller):
                 both(
                     localized(
                         "{pod} has ended, and {name} has all the Pods that it wants again.",
-                        "{pod}(은/는) 종료되었고, {name}(은/는) 필요한 Pod를 다시 모두 갖췄습니다.",
                         pod=self._name, name=self.workloads[0].name,
                     ),
                     self.recovery(),
@@ -282,13 +253,9 @@ class ContainerTeller(InjectionTeller):
             )
 
     def _conclude(self, lasts: bool) -> None:
-        sentence = localized(
-            "{pod} is ready again after {time}.",
-            "{pod}(이/가) {time} 만에 다시 준비되었습니다.",
-            pod=self._name, time=self.took,
-        )
+        sentence = localized("{pod} is ready again after {time}.", pod=self._name, time=self.took)
         more = (
-            localized("The leak is not fixed, so this will repeat.", "누수는 그대로여서 같은 일이 반복됩니다.")
+            localized("The leak is not fixed, so this will repeat.")
             if lasts
             else ""
         )

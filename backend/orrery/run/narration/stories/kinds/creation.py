@@ -12,33 +12,19 @@ from orrery.run.narration.stories.story import BY_CONTROLLER, BY_KUBELET, BY_SCH
 from orrery.run.narration.stories.wording import names, pod_addresses, short
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
 
-_RUNNING = localized("Running", "실행 중")
-_ON_ETCD = localized(
-    "etcd is the cluster's database. Only the API server talks to it.",
-    "etcd는 클러스터의 데이터베이스이며, API 서버만 etcd와 통신합니다.",
-)
+_RUNNING = localized("Running")
+_ON_ETCD = localized("etcd is the cluster's database. Only the API server talks to it.")
 _CREATES = {
     "Deployment": localized(
         "The Deployment controller creates a ReplicaSet, whose controller asks the API server for {pods}.",
-        "Deployment 컨트롤러가 ReplicaSet을 만들고, ReplicaSet 컨트롤러가 API 서버에 {pods}를 요청합니다.",
     ),
     "StatefulSet": localized(
         "The StatefulSet wants {pods}. Its controller creates them with fixed names, numbered from 0.",
-        "StatefulSet에는 {pods}가 필요합니다. 컨트롤러가 0번부터 고정된 이름으로 만듭니다.",
     ),
-    "DaemonSet": localized(
-        "The DaemonSet controller creates one Pod for each node that qualifies.",
-        "DaemonSet 컨트롤러가 조건에 맞는 노드마다 Pod를 하나씩 만듭니다.",
-    ),
-    "Job": localized(
-        "The Job controller sees work that is not done yet, so it creates {pods} to do it.",
-        "Job 컨트롤러가 아직 끝나지 않은 작업을 보고, 이를 수행할 {pods}를 만듭니다.",
-    ),
+    "DaemonSet": localized("The DaemonSet controller creates one Pod for each node that qualifies."),
+    "Job": localized("The Job controller sees work that is not done yet, so it creates {pods} to do it."),
 }
-_COUNTS = localized(
-    "Its controller sees no Pod yet, so it asks the API server for {pods}.",
-    "컨트롤러가 Pod가 하나도 없는 것을 보고 API 서버에 {pods}를 요청합니다.",
-)
+_COUNTS = localized("Its controller sees no Pod yet, so it asks the API server for {pods}.")
 
 
 class CreationTeller(CommandTeller):
@@ -51,28 +37,21 @@ class CreationTeller(CommandTeller):
         self.placement.is_subject = first.kind in ("Pod", "Deployment")
         if self.command.count > 1:
             sentence = localized(
-                "The API server checks {subject}, and stores them in etcd. Nothing runs yet.",
-                "API 서버가 {subject}(을/를) 검사해 etcd에 저장합니다. 아직 실행되는 것은 없습니다.",
-                subject=self.subject(),
+                "The API server checks {subject}, and stores them in etcd. Nothing runs yet.", subject=self.subject(),
             )
         elif first.kind != "Pod":
             sentence = localized(
                 "The API server checks the request and stores {subject} in etcd. It has no Pods yet.",
-                "API 서버가 요청을 검사해 {subject}(을/를) etcd에 저장합니다. 아직 Pod는 없습니다.",
                 subject=self.subject(),
             )
         elif node := node_name_of(first.stored.document):
             sentence = localized(
                 "The API server stores the Pod in etcd. It already names {node}, so it bypasses the scheduler.",
-                "API 서버가 Pod를 etcd에 저장합니다. 이미 {node}(이/가) 지정되어 스케줄러를 거치지 않습니다.",
                 node=short(node),
             )
             self.placement.followed = uid_of(first.stored.document)
         else:
-            sentence = localized(
-                "The API server checks the request and stores the Pod in etcd. It has no node yet.",
-                "API 서버가 요청을 검사해 Pod를 etcd에 저장합니다. 아직 노드는 배정되지 않았습니다.",
-            )
+            sentence = localized("The API server checks the request and stores the Pod in etcd. It has no node yet.")
         title = CREATE.filled({"subject": self.subject()})
         return title, StepText("opening", STORED, sentence, _ON_ETCD, about=[each.address for each in self.workloads])
 
@@ -97,7 +76,7 @@ class CreationTeller(CommandTeller):
         first = self.workloads[0]
         if first.kind != "Pod" and first.pods and not self.story.has("pods"):
             sentence = _CREATES.get(first.kind, _COUNTS).filled({"pods": has_pods(first.wanted)})
-            title = localized("Pods created", "Pod 생성")
+            title = localized("Pods created")
             decision = first.counted(0) if first.wanted else None
             self.story.tell(
                 StepText("pods", title, sentence, about=[first.address], by=BY_CONTROLLER, decision=decision)
@@ -114,16 +93,10 @@ class CreationTeller(CommandTeller):
     def _bound(self, pod: Object) -> None:
         if self.story.has("bind"):
             return
-        sentence = localized(
-            "The scheduler tells the API server its choice. It never contacts the worker.",
-            "스케줄러는 선택을 API 서버에만 알립니다. 워커에는 직접 연락하지 않습니다.",
-        )
-        background = localized(
-            "This is called binding: the Pod's entry in etcd gets the name of its node.",
-            "이를 바인딩이라고 합니다. etcd에 있는 Pod에 노드 이름이 기록됩니다.",
-        )
+        sentence = localized("The scheduler tells the API server its choice. It never contacts the worker.")
+        background = localized("This is called binding: the Pod's entry in etcd gets the name of its node.")
         about = [*pod_addresses([pod]), f"host:{node_name_of(pod)}"]
-        title = localized("Bind", "바인딩")
+        title = localized("Bind")
         self.story.tell(StepText("bind", title, sentence, background, about=about, by=(*BY_SCHEDULER, "etcd")))
 
     def _placed(self, first: FollowedWorkload, pods: list[Object]) -> None:
@@ -132,10 +105,9 @@ class CreationTeller(CommandTeller):
         if is_ordered and 0 < len(first.ready) < first.wanted:
             sentence = localized(
                 "Each Pod is created only when the one before it is ready: {ready} of {wanted} so far.",
-                "앞의 Pod가 준비되어야 다음 Pod를 만듭니다. 지금까지 {wanted}개 중 {ready}개입니다.",
                 ready=len(first.ready), wanted=first.wanted,
             )
-            title = localized("In order", "순서대로")
+            title = localized("In order")
             self.story.tell(
                 StepText("order", title, sentence, "podManagementPolicy=OrderedReady", about=[first.address])
             )
@@ -146,7 +118,6 @@ class CreationTeller(CommandTeller):
                 DONE,
                 localized(
                     "{name} has completed its work after {time}, so nothing is restarted.",
-                    "{name}(이/가) {time} 만에 작업을 마쳤으므로 다시 시작되지 않습니다.",
                     name=first.name, time=self.took,
                 ),
             )
@@ -155,7 +126,6 @@ class CreationTeller(CommandTeller):
                 _RUNNING,
                 localized(
                     "The kubelet reports back: {name} is running on {node}, after {time}.",
-                    "kubelet이 보고합니다. {name}(이/가) {time} 만에 {node}에서 실행 중입니다.",
                     name=first.name, node=names(nodes_of(first.pods)), time=self.took,
                 ),
                 by=BY_KUBELET,
@@ -168,33 +138,24 @@ def placed(pods: list[Object], count: int) -> StepText:
     """Returns the one step about scheduling in a story that has another subject. `count` Pods are new."""
     first = next(node_name_of(pod) for pod in pods if node_name_of(pod))
     form = (
-        localized(
-            "The scheduler picks {node}, and leaves it to the kubelet there to start the containers.",
-            "스케줄러가 {node}(을/를) 고르고, 컨테이너 실행은 그곳의 kubelet에 맡깁니다.",
-        )
+        localized("The scheduler picks {node}, and leaves it to the kubelet there to start the containers.")
         if count == 1
         else localized(
             "The scheduler picks a node for each Pod, starting with {node}, and leaves it to the kubelets to start "
             "them.",
-            "스케줄러가 {node}부터 시작해 Pod마다 노드를 고르고, 실행은 각 노드의 kubelet에 맡깁니다.",
         )
     )
     sentence = form.filled({"node": short(first)})
-    return StepText("placed", localized("Placed", "배치"), sentence, about=pod_addresses(pods), by=BY_SCHEDULER)
+    return StepText("placed", localized("Placed"), sentence, about=pod_addresses(pods), by=BY_SCHEDULER)
 
 
 def _start(event: SandboxChanged) -> StepText:
     node = event.source.partition("/")[0]
     sentence = localized(
-        "The kubelet on {node} sees its new Pod, and has the container runtime start it.",
-        "{node}의 kubelet이 새 Pod를 발견하고 컨테이너 런타임에 실행을 맡깁니다.",
-        node=short(node),
+        "The kubelet on {node} sees its new Pod, and has the container runtime start it.", node=short(node),
     )
-    background = localized(
-        "The runtime gives the Pod an address, and pulls the image unless the node already has it.",
-        "런타임은 Pod에 주소를 주고, 노드에 이미지가 없으면 내려받습니다.",
-    )
+    background = localized("The runtime gives the Pod an address, and pulls the image unless the node already has it.")
     return StepText(
-        "start", localized("Start", "시작"), sentence, background, about=[f"pod:{event.uid}", f"host:{node}"],
+        "start", localized("Start"), sentence, background, about=[f"pod:{event.uid}", f"host:{node}"],
         by=BY_KUBELET,
     )

@@ -19,7 +19,7 @@ from orrery.run.narration.subjects.phrases import decided, deletes
 from orrery.run.words.names import controller_name
 
 SLOW_STOP_NS = 6 * SECOND
-_GONE = localized("Gone", "사라짐")
+_GONE = localized("Gone")
 
 
 class DeletionTeller(CommandTeller):
@@ -52,24 +52,18 @@ class DeletionTeller(CommandTeller):
         if write.kind != "Pod":
             sentence = localized(
                 "The API server deletes {subject}. The Pods are separate objects, so they still exist.",
-                "API 서버가 {subject}(을/를) 삭제합니다. Pod는 별개의 오브젝트여서 아직 남아 있습니다.",
                 subject=subject,
             )
         elif write.after is None or not dig(write.after, "metadata", "deletionGracePeriodSeconds"):
             sentence = localized(
-                "The API server deletes {subject} at once, without waiting for a kubelet.",
-                "API 서버가 kubelet을 기다리지 않고 {subject}(을/를) 바로 삭제합니다.",
-                subject=subject,
+                "The API server deletes {subject} at once, without waiting for a kubelet.", subject=subject,
             )
         else:
             sentence = localized(
-                "The API server marks {subject} as Terminating, which tells the kubelet to stop it.",
-                "API 서버가 {subject}(을/를) Terminating으로 표시합니다. kubelet에 종료하라는 신호입니다.",
-                subject=subject,
+                "The API server marks {subject} as Terminating, which tells the kubelet to stop it.", subject=subject,
             )
             background = localized(
                 "The containers get {seconds} s to shut down before they are killed.",
-                "컨테이너가 유예 시간 {seconds}초 안에 종료되지 않으면 강제 종료됩니다.",
                 seconds=dig(write.after, "metadata", "deletionGracePeriodSeconds"),
             )
         about = [*(f"pod:{uid}" for uid in self._doomed), *(each.address for each in self.workloads)]
@@ -101,14 +95,10 @@ class DeletionTeller(CommandTeller):
                     "replaced", REPLACED,
                     localized(
                         "The {kind} still wants {pods}, so its controller creates a new one: {pod}.",
-                        "{kind}(은/는) 여전히 {pods}를 원하므로 컨트롤러가 새 Pod {pod}(을/를) 만듭니다.",
                         kind=(controller_of(new[0]) or {}).get("kind", ""), pods=has_pods(staying[0].wanted),
                         pod=called(new[0]),
                     ),
-                    localized(
-                        "A deleted Pod never comes back. Its replacement is a new Pod, with a new address.",
-                        "삭제된 Pod는 돌아오지 않습니다. 대체 Pod는 주소도 다른 새 Pod입니다.",
-                    ),
+                    localized("A deleted Pod never comes back. Its replacement is a new Pod, with a new address."),
                     about=[staying[0].address, *pod_addresses(new)], by=BY_CONTROLLER,
                     decision=staying[0].counted(kept) if kept < staying[0].wanted else None,
                 )
@@ -120,20 +110,16 @@ class DeletionTeller(CommandTeller):
     def _collect(self) -> None:
         self.story.tell(
             StepText(
-                "collected", localized("Collected", "가비지 수집"),
+                "collected", localized("Collected"),
                 localized(
                     "The garbage collector sees that the owner is gone, so it deletes its {pods} too.",
-                    "가비지 컬렉터가 소유자가 사라진 것을 보고 {pods}도 삭제합니다.",
                     pods=has_pods(len(self._doomed)),
                 ),
-                localized(
-                    "Each object names its owner in metadata.ownerReferences.",
-                    "각 오브젝트의 소유자는 metadata.ownerReferences에 적혀 있습니다.",
-                ),
+                localized("Each object names its owner in metadata.ownerReferences."),
                 about=[f"pod:{uid}" for uid in self._doomed],
                 decision=decided(
-                    controller_name("garbage-collector"), localized("an owner", "소유자"),
-                    localized("no owner", "소유자 없음"), deletes(len(self._doomed)),
+                    controller_name("garbage-collector"), localized("an owner"),
+                    localized("no owner"), deletes(len(self._doomed)),
                 ),
             )
         )
@@ -146,33 +132,22 @@ class DeletionTeller(CommandTeller):
             is_stalled = not self.sources.inquire().silences.works(CONTROLLERS, self.sources.now_ns)
             if not is_stalled and self.story.quiet_ns >= SLOW_STOP_NS:
                 self.conclude(
-                    localized("Orphaned", "소유자 없음"),
-                    localized(
-                        "Its Pods keep running, because the deletion did not cascade.",
-                        "연쇄 삭제가 아니어서 Pod는 계속 실행됩니다.",
-                    ),
+                    localized("Orphaned"),
+                    localized("Its Pods keep running, because the deletion did not cascade."),
                     about=about,
                 )
             elif is_stalled:
                 self.story.block(
                     StepText(
                         "stalled", BLOCKED,
-                        localized(
-                            "The Pods stay for now, because {cause}.",
-                            "{cause}. 그래서 Pod가 아직 남아 있습니다.",
-                            cause=NO_CONTROLLERS,
-                        ),
+                        localized("The Pods stay for now, because {cause}.", cause=NO_CONTROLLERS),
                         tone="bad", about=about,
                     )
                 )
             return
         obstacle = obstacle_of(self.sources.inquire(), next(filter(is_deleting, left)), {})
         if obstacle is not None and obstacle.is_lasting:
-            sentence = localized(
-                "{pod} stays Terminating, because {cause}.",
-                "{cause}. 그래서 {pod}(은/는) Terminating으로 남습니다.",
-                pod=called(left[0]), cause=obstacle.cause,
-            )
+            sentence = localized("{pod} stays Terminating, because {cause}.", pod=called(left[0]), cause=obstacle.cause)
             told = fitting(sentence if obstacle.key == "fault" else "", as_sentence(obstacle.cause))
             self.story.block(StepText("stays", BLOCKED, told, obstacle.background, "bad", about))
         elif obstacle is not None and self.story.quiet_ns >= SLOW_STOP_NS and not self.story.has("stopping"):
@@ -181,7 +156,6 @@ class DeletionTeller(CommandTeller):
                     "stopping", WAITING,
                     localized(
                         "{pod} has not shut down yet, so the kubelet waits until its grace period ends.",
-                        "{pod}(이/가) 아직 종료되지 않아 kubelet이 유예 시간이 끝나기를 기다립니다.",
                         pod=called(left[0]),
                     ),
                     obstacle.background, "wait", about,
@@ -201,10 +175,7 @@ class DeletionTeller(CommandTeller):
                     gone,
                     ""
                     if is_owned
-                    else localized(
-                        "No controller owned it, so nothing replaces it.",
-                        "소유한 컨트롤러가 없어 다시 만들어지지 않습니다.",
-                    ),
+                    else localized("No controller owned it, so nothing replaces it."),
                 ),
             )
         else:
@@ -212,7 +183,6 @@ class DeletionTeller(CommandTeller):
                 _GONE,
                 localized(
                     "No Pod of {name} is left, and no controller will create a new one.",
-                    "{name}의 Pod가 모두 사라졌고, 새로 만들 컨트롤러도 없습니다.",
                     name=names(each.name for each in self.workloads),
                 ),
             )

@@ -20,7 +20,7 @@ from orrery.run.narration.stories.workload import FollowedWorkload, can_move, no
 
 GIVES_UP_NS = 3 * SECOND  # kubectl asks for its first eviction much sooner
 _BY_KUBECTL: tuple[StepActor, ...] = ("kubectl",)
-_DRAINED = localized("Drained", "드레인 완료")
+_DRAINED = localized("Drained")
 
 
 def _node_of(sources: StorySources, command: PersonCommand) -> str:
@@ -54,24 +54,19 @@ class DrainTeller(CommandTeller):
 
     def opening(self) -> tuple[str, StepText]:
         node = short(self._node)
-        cordoned = localized("{node} accepts no new Pods.", "{node}(은/는) 새 Pod를 받지 않습니다.", node=node)
+        cordoned = localized("{node} accepts no new Pods.", node=node)
         sentence = both(
             cordoned,
-            localized(
-                "To drain it, kubectl has to evict {pods} there.",
-                "비우려면 kubectl이 그곳의 {pods}를 축출해야 합니다.",
-                pods=has_pods(len(self._pods)),
-            )
+            localized("To drain it, kubectl has to evict {pods} there.", pods=has_pods(len(self._pods)))
             if self._pods
             else "",
         )
         background = localized(
             "To evict a Pod is to ask the API server to delete it, if its disruption budget allows that.",
-            "축출은 API 서버에 Pod 삭제를 요청하는 것으로, PodDisruptionBudget(PDB)이 허용해야 삭제됩니다.",
         )
         about = [f"host:{self._node}", *pod_addresses(self._pods.values())]
-        title = localized("Drain {node}", "{node} 드레인", node=node)
-        return title, StepText("opening", localized("Cordoned", "cordon 설정"), sentence, background, about=about)
+        title = localized("Drain {node}", node=node)
+        return title, StepText("opening", localized("Cordoned"), sentence, background, about=about)
 
     def own_outages(self) -> tuple[str, ...]:
         return ("outage/eviction",) if self.story.has("refused") and self.story.state != "done" else ()
@@ -80,7 +75,7 @@ class DrainTeller(CommandTeller):
         sentence = super().stuck(workload, obstacle)
         if any(uid_of(pod) in self._pods for pod in self.sources.pods_on(self._node)):
             return sentence
-        drained = localized("{node} is drained.", "{node} 드레인은 끝났습니다.", node=short(self._node))
+        drained = localized("{node} is drained.", node=short(self._node))
         return fitting(joined(drained, sentence), sentence)
 
     def advance(self) -> None:
@@ -89,11 +84,9 @@ class DrainTeller(CommandTeller):
         if not dig(self.sources.node(self._node), "spec", "unschedulable"):
             self.story.end(
                 StepText(
-                    "result", localized("Called off", "취소"),
+                    "result", localized("Called off"),
                     localized(
-                        "{node} is no longer cordoned. Pods that have left do not move back.",
-                        "{node}의 cordon이 풀렸습니다. 이미 떠난 Pod는 돌아오지 않습니다.",
-                        node=short(self._node),
+                        "{node} is no longer cordoned. Pods that have left do not move back.", node=short(self._node),
                     ),
                 )
             )
@@ -107,10 +100,9 @@ class DrainTeller(CommandTeller):
                     "refused", REFUSED,
                     localized(
                         "The API server refuses to evict {pod}, because a disruption budget protects it.",
-                        "PodDisruptionBudget이 보호하고 있어 API 서버가 {pod}의 축출을 거부합니다.",
                         pod=called(refused[0]),
                     ),
-                    localized("kubectl asks again every 5 s.", "kubectl은 5초마다 다시 요청합니다."), "wait",
+                    localized("kubectl asks again every 5 s."), "wait",
                     pod_addresses(refused), _BY_KUBECTL,
                 )
             )
@@ -127,11 +119,8 @@ class DrainTeller(CommandTeller):
         if self.story.state == "blocked" and self.story.latest_key == "budget" and count > self._blocked_at:
             self.story.tell(
                 StepText(
-                    "allowed", localized("Allowed", "허용"),
-                    localized(
-                        "The budget now has a Pod to spare, so kubectl's next attempt succeeds.",
-                        "이제 PDB에 여유가 생겨 kubectl의 다음 축출 요청이 받아들여집니다.",
-                    ),
+                    "allowed", localized("Allowed"),
+                    localized("The budget now has a Pod to spare, so kubectl's next attempt succeeds."),
                     about=pod_addresses(new), by=_BY_KUBECTL,
                 )
             )
@@ -142,8 +131,7 @@ class DrainTeller(CommandTeller):
                     localized(
                         "kubectl has evicted {count} of {total}. A Pod never moves, so its controller starts a new "
                         "one, on {nodes}.",
-                        "{total}개 중 {count}개가 축출되었습니다. Pod는 옮겨지지 않으므로 컨트롤러가 {nodes}에 새로 "
-                        "만듭니다.", count=count, total=len(self._pods), nodes=names(nodes_of(new)),
+                        count=count, total=len(self._pods), nodes=names(nodes_of(new)),
                     ),
                     about=pod_addresses(new), by=(*_BY_KUBECTL, *BY_CONTROLLER),
                 )
@@ -159,11 +147,7 @@ class DrainTeller(CommandTeller):
             self._give_up(staying)
         elif not staying and (obstacle := obstacle_of(self.sources.inquire(), left[0], {})) and obstacle.is_lasting:
             sentence = fitting(
-                localized(
-                    "The drain cannot finish, because {cause}.",
-                    "드레인이 끝나지 않습니다. {cause}.",
-                    cause=obstacle.cause,
-                ),
+                localized("The drain cannot finish, because {cause}.", cause=obstacle.cause),
                 as_sentence(obstacle.cause),
             )
             self.story.block(StepText("stays", BLOCKED, sentence, obstacle.background, "bad", pod_addresses(left)))
@@ -175,19 +159,16 @@ class DrainTeller(CommandTeller):
         counted = inquiry.report(budgets[0], BudgetCounted) if len(budgets) == 1 else None
         if counted is None:
             sentence = localized(
-                "The drain cannot go on until the budgets that cover {pod} are changed.",
-                "{pod}에 적용되는 PDB를 바꾸기 전에는 드레인이 진행되지 않습니다.",
-                pod=called(pod),
+                "The drain cannot go on until the budgets that cover {pod} are changed.", pod=called(pod),
             )
         else:
             helps = counted.reason.setting.startswith("minAvailable") and "%" not in counted.reason.setting
             sentence = localized(
                 "The budget {name} requires {needed} to stay ready, and there is none to spare. {remedy}",
-                "PDB {name}에 따라 {needed}가 준비 상태여야 하는데 여유가 없습니다. {remedy}",
                 name=short(name_of(budgets[0])), needed=has_pods(counted.reason.needed),
-                remedy=localized("Add a replica to continue.", "레플리카를 늘리면 계속됩니다.")
+                remedy=localized("Add a replica to continue.")
                 if helps
-                else localized("Relax it to continue.", "PDB를 완화하면 계속됩니다."),
+                else localized("Relax it to continue."),
             )
         background = answer_of(chain_of(inquiry, pod)[:2][-1:])
         self.story.block(StepText("budget", BLOCKED, sentence, background, "bad", pod_addresses([pod]), _BY_KUBECTL))
@@ -197,13 +178,11 @@ class DrainTeller(CommandTeller):
         sentence = (
             localized(
                 "kubectl evicts nothing, because no controller would replace {pod}. It needs --force for that.",
-                "{pod}(을/를) 다시 만들 컨트롤러가 없어 kubectl이 아무것도 축출하지 않습니다. --force가 필요합니다.",
                 pod=called(bare),
             )
             if bare is not None
             else localized(
                 "kubectl has not evicted any Pod, and the node stays cordoned. The command's output says why.",
-                "kubectl이 Pod를 하나도 축출하지 않았고 노드는 cordon 상태로 남습니다. 이유는 명령의 출력에 있습니다.",
             )
         )
         self.story.block(StepText("gave-up", BLOCKED, sentence, tone="bad", about=pod_addresses(staying)))
@@ -211,25 +190,13 @@ class DrainTeller(CommandTeller):
     def _conclude(self) -> None:
         node, bare = short(self._node), [pod for pod in self._pods.values() if controller_of(pod) is None]
         if not self._pods:
-            sentence = localized(
-                "{node} is drained already: it runs no Pods that could move.",
-                "{node}에는 옮길 Pod가 없어 이미 드레인된 상태입니다.",
-                node=node,
-            )
+            sentence = localized("{node} is drained already: it runs no Pods that could move.", node=node)
         elif bare:
             sentence = localized(
                 "{node} is drained. Nothing replaces {pods}, which no controller owned.",
-                "{node} 드레인이 끝났습니다. 컨트롤러가 없는 {pods}(은/는) 다시 만들어지지 않습니다.",
                 node=node, pods=names(map(called, bare)),
             )
         else:
-            sentence = localized(
-                "{node} is drained, and all replacements are ready.",
-                "{node} 드레인이 끝났고 대체 Pod가 모두 준비되었습니다.",
-                node=node,
-            )
-        background = localized(
-            "Pods of DaemonSets stay. The node takes no new Pods until you uncordon it.",
-            "DaemonSet의 Pod는 남습니다. uncordon하기 전까지 이 노드는 새 Pod를 받지 않습니다.",
-        )
+            sentence = localized("{node} is drained, and all replacements are ready.", node=node)
+        background = localized("Pods of DaemonSets stay. The node takes no new Pods until you uncordon it.")
         self.conclude(_DRAINED, both(sentence, self.recovery()), background, [f"host:{self._node}"])

@@ -12,11 +12,11 @@ from orrery.run.narration.stories.story import LiveStory, StepText
 from orrery.run.narration.stories.wording import both, duration, short
 
 _ROLES = {
-    SCHEDULER: localized("scheduler", "스케줄러"), CONTROLLERS: localized("controller manager", "컨트롤러 매니저"),
+    SCHEDULER: localized("scheduler"), CONTROLLERS: localized("controller manager"),
 }
 _MEANWHILE = {
-    SCHEDULER: localized("Meanwhile, new Pods get no node.", "그동안 새 Pod는 노드를 배정받지 못합니다."),
-    CONTROLLERS: localized("Meanwhile, lost Pods are not replaced.", "그동안 사라진 Pod는 대체되지 않습니다."),
+    SCHEDULER: localized("Meanwhile, new Pods get no node."),
+    CONTROLLERS: localized("Meanwhile, lost Pods are not replaced."),
 }
 _OUTAGES = {SCHEDULER: "outage/scheduler", CONTROLLERS: "outage/controllers"}
 
@@ -57,7 +57,6 @@ class FailoverTeller(InjectionTeller):
                 NEW_LEADER,
                 localized(
                     "The {role} on {host} holds the Lease after {time}, and catches up on what was left undone.",
-                    "{time} 만에 {host}의 {role}(이/가) Lease를 얻어 밀린 일을 처리합니다.",
                     role=role, host=short(host_of(new)), time=self.took,
                 ),
                 about=[f"component:{new}"],
@@ -67,11 +66,7 @@ class FailoverTeller(InjectionTeller):
                 StepText(
                     "none", BLOCKED,
                     both(
-                        localized(
-                            "No other {role} can take over, so you have to repair one.",
-                            "이어받을 다른 {role}(이/가) 없어 직접 복구해야 합니다.",
-                            role=role,
-                        ),
+                        localized("No other {role} can take over, so you have to repair one.", role=role),
                         _MEANWHILE[self._name],
                     ),
                     tone="bad",
@@ -84,7 +79,6 @@ class FailoverTeller(InjectionTeller):
                     both(
                         localized(
                             "A standby may take over only when the Lease has not been renewed for {time}.",
-                            "대기 중인 인스턴스는 Lease가 {time} 동안 갱신되지 않아야 이어받을 수 있습니다.",
                             time=duration(LEASE_DURATION_NS),
                         ),
                         _MEANWHILE[self._name],
@@ -95,16 +89,10 @@ class FailoverTeller(InjectionTeller):
 
     def _opening(self, old: str) -> StepText:
         if self.fault.subject in (old, host_of(old)):
-            form = localized("The only active {role} has stopped.", "유일하게 동작하던 {role}(이/가) 멈췄습니다.")
+            form = localized("The only active {role} has stopped.")
         else:
-            form = localized(
-                "The active {role} has lost its API server on {host}.",
-                "동작 중이던 {role}(이/가) {host}의 API 서버를 쓸 수 없게 되었습니다.",
-            )
+            form = localized("The active {role} has lost its API server on {host}.")
         means = form.filled({"role": _ROLES[self._name], "host": short(host_of(old))})
-        background = localized(
-            "Only the instance that holds a Lease works. The others stand by.",
-            "Lease를 가진 인스턴스만 동작하고 나머지는 대기합니다.",
-        )
+        background = localized("Only the instance that holds a Lease works. The others stand by.")
         title = LEADER_LOST
         return StepText("opening", title, both(self.news, means), background, "bad", [f"component:{old}"])

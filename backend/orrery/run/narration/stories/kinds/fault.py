@@ -37,7 +37,7 @@ class FaultTeller(InjectionTeller):
     def advance(self) -> None:
         fault, age_ns = self.fault, self.sources.now_ns - self.story.began_ns
         if not self.story.steps:
-            title = REPAIR if fault.is_repair else localized("Fault", "장애")
+            title = REPAIR if fault.is_repair else localized("Fault")
             self.story.tell(
                 StepText(
                     "fault", title, fault.sentence, self._expected(), "plain" if fault.is_repair else "bad",
@@ -92,7 +92,7 @@ class FaultTeller(InjectionTeller):
             if leaderless is None or silences.of_all(leaderless, self.sources.now_ns):
                 self.story.block(StepText(own[0].id, BLOCKED, what, why, "bad", self._about()))
             else:
-                standby = localized("A standby will take over.", "대기 중인 인스턴스가 이어받을 것입니다.")
+                standby = localized("A standby will take over.")
                 self.story.tell(StepText("standby", WAITING, both(what, standby), why, "wait", self._about()))
         return bool(own)
 
@@ -102,9 +102,7 @@ class FaultTeller(InjectionTeller):
         if not self._was_ready or not self.is_latest or node is None or condition_is_true(node, "Ready"):
             return False
         sentence = localized(
-            "{name} is NotReady now, so it gets no new Pods until the fault is repaired.",
-            "{name}(이/가) NotReady가 되어, 장애가 복구될 때까지 새 Pod를 받지 않습니다.",
-            name=short(self._host),
+            "{name} is NotReady now, so it gets no new Pods until the fault is repaired.", name=short(self._host),
         )
         background = answer_of(chain_of(self.sources.inquire(), node))
         self.story.block(StepText("not-ready", "NotReady", sentence, background, "bad", [f"host:{self._host}"]))
@@ -113,23 +111,16 @@ class FaultTeller(InjectionTeller):
     def _conclude(self) -> None:
         is_down = any(each.state != "partly" and not each.is_starting for each in self.sources.availability.lasting())
         if self.fault.is_repair:
-            works = localized("The repair has taken effect.", "복구가 적용되었습니다.")
+            works = localized("The repair has taken effect.")
             if self.fault.outages:
-                works = localized("The control plane is working again.", "컨트롤 플레인이 다시 동작합니다.")
+                works = localized("The control plane is working again.")
             elif self.workloads:
-                works = localized(
-                    "The Pods that were affected are ready again.", "영향을 받았던 Pod가 다시 준비되었습니다."
-                )
+                works = localized("The Pods that were affected are ready again.")
             self.conclude(RECOVERED, both(works, self.recovery()), about=self._about())
             return
         sentence = (
-            localized(
-                "So far, this has taken no further Service down.", "지금까지 이 때문에 더 중단된 Service는 없습니다."
-            )
+            localized("So far, this has taken no further Service down.")
             if is_down
-            else localized(
-                "So far, the cluster copes with this: no Service is down.",
-                "지금까지는 클러스터가 견디고 있어 중단된 Service가 없습니다.",
-            )
+            else localized("So far, the cluster copes with this: no Service is down.")
         )
         self.conclude(RESULT, self.recovery() or sentence, self._expected(), self._about())

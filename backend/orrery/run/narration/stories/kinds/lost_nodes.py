@@ -95,45 +95,30 @@ class LostNodesTeller(InjectionTeller):
         sentence: str
         if self.fault.name == _SHUTDOWN:
             title, sentence = (
-                localized("Shutting down", "종료 중"),
+                localized("Shutting down"),
                 localized(
                     "{name} shuts down in an orderly way, so its programs are told to stop before the power goes.",
-                    "{name}(이/가) 정상 종료되므로, 전원이 꺼지기 전에 프로그램에 종료를 알립니다.",
                     name=self._name,
                 ),
             )
         elif self._is_off:
             title, sentence = (
-                localized("Power lost", "전원 꺼짐"),
-                localized(
-                    "{name} is off, which has stopped {pods} there.",
-                    "{name}의 전원이 꺼져 그곳의 {pods}가 멈췄습니다.",
-                    name=self._name, pods=pods,
-                )
+                localized("Power lost"),
+                localized("{name} is off, which has stopped {pods} there.", name=self._name, pods=pods)
                 if self._pods
-                else localized(
-                    "{name} is off. It ran only Pods that belong to the node itself.",
-                    "{name}의 전원이 꺼졌습니다. 노드에 속한 Pod만 실행 중이었습니다.",
-                    name=self._name,
-                ),
+                else localized("{name} is off. It ran only Pods that belong to the node itself.", name=self._name),
             )
         else:
-            silent = localized(
-                "The Pods on {nodes} keep running, but no heartbeat arrives.",
-                "{nodes}의 Pod는 계속 실행되지만 하트비트가 도착하지 않습니다.",
-                nodes=names(self._nodes),
-            )
+            silent = localized("The Pods on {nodes} keep running, but no heartbeat arrives.", nodes=names(self._nodes))
             whole = both(self.fault.sentence, silent)
-            title, sentence = localized("Contact lost", "연락 두절"), whole if silent in whole else silent
+            title, sentence = localized("Contact lost"), whole if silent in whole else silent
         about = [*self._about, *pod_addresses(self._pods.values())]
         if outage is not None:
             return StepText("outage", title, harm_sentence(outage), sentence, "bad", about)
         if self.harm() is not None and all(each.state == "partly" for each in self.sources.availability.lasting()):
             sentence = both(
                 sentence,
-                localized(
-                    "Some requests fail, but no Service is down.", "일부 요청은 실패하지만 중단된 Service는 없습니다."
-                ),
+                localized("Some requests fail, but no Service is down."),
             )
         return StepText("opening", title, sentence, tone="bad", about=about)
 
@@ -149,7 +134,6 @@ class LostNodesTeller(InjectionTeller):
                 "NotReady",
                 localized(
                     "{name} is marked NotReady, so it gets no new Pods. It had none that need replacing.",
-                    "{name}(이/가) NotReady로 표시되어 새 Pod를 받지 않습니다. 대체해야 할 Pod는 없습니다.",
                     name=self._name,
                 ),
                 about=self._about,
@@ -162,11 +146,10 @@ class LostNodesTeller(InjectionTeller):
                         localized(
                             "The node controller marks {name} NotReady, so Services stop sending requests to the Pods "
                             "there.",
-                            "노드 컨트롤러가 {name}(을/를) NotReady로 표시해, Service가 그곳의 Pod로 요청을 보내지 "
-                            "않습니다.", name=names(self._nodes),
+                            name=names(self._nodes),
                         ),
                         tone="wait", about=self._about, by=("kube-proxy",),
-                        decision=heartbeat_missed(localized("sets NotReady", "NotReady 표시")),
+                        decision=heartbeat_missed(localized("sets NotReady")),
                     ),
                     is_open=True,  # until the nodes' rules have followed
                 )
@@ -192,7 +175,6 @@ class LostNodesTeller(InjectionTeller):
                     "stalled", BLOCKED,
                     localized(
                         "Nothing reacts to the loss of {name}, because {cause}.",
-                        "{cause}. 그래서 {name}의 장애에 아무도 대응하지 않습니다.",
                         name=self._name, cause=NO_API if has_no_api else NO_CONTROLLERS,
                     ),
                     tone="bad", about=self._about,
@@ -203,24 +185,17 @@ class LostNodesTeller(InjectionTeller):
     def _unnoticed(self) -> StepText:
         grace_ns = self.sources.cluster.config.node_monitor_grace_period_ns
         form = (
-            localized(
-                "Kubernetes waits {time} for a heartbeat, so requests still go to the dead Pods.",
-                "쿠버네티스는 하트비트를 {time} 동안 기다리므로, 요청은 여전히 멈춘 Pod로 갑니다.",
-            )
+            localized("Kubernetes waits {time} for a heartbeat, so requests still go to the dead Pods.")
             if self._is_off and self.harm() is not None
-            else localized(
-                "Kubernetes waits {time} for a heartbeat, so it still lists {name} as Ready.",
-                "쿠버네티스는 하트비트를 {time} 동안 기다리므로, {name}(은/는) 아직 Ready로 표시됩니다.",
-            )
+            else localized("Kubernetes waits {time} for a heartbeat, so it still lists {name} as Ready.")
         )
         background = localized(
             "The node controller cannot tell a dead node from a slow network ({setting}).",
-            "노드 컨트롤러는 노드가 죽은 것과 네트워크가 느린 것을 구별할 수 없습니다({setting}).",
             setting=settings.node_grace(grace_ns),
         )
         sentence = form.filled({"time": duration(grace_ns), "name": names(self._nodes)})
         return StepText(
-            "unnoticed", localized("Not noticed yet", "아직 모름"), sentence, background, "wait", self._about
+            "unnoticed", localized("Not noticed yet"), sentence, background, "wait", self._about
         )
 
     def _await_eviction(self, staying: list[Object], nodes: list[Object]) -> None:
@@ -234,12 +209,10 @@ class LostNodesTeller(InjectionTeller):
                     "toleration", WAITING,
                     localized(
                         "A lost node might come back, so its Pods are not evicted for another {time}.",
-                        "노드가 돌아올 수도 있으므로 그곳의 Pod는 {time} 더 기다린 뒤에 축출됩니다.",
                         time=duration(seconds * SECOND),
                     ),
                     localized(
                         "The Pods tolerate an unreachable node for that long ({setting}).",
-                        "Pod는 연락이 닿지 않는 노드를 그 시간만큼 용인합니다({setting}).",
                         setting=settings.toleration(seconds),
                     ),
                     "wait", about,
@@ -252,7 +225,6 @@ class LostNodesTeller(InjectionTeller):
                     localized(
                         "So many nodes are NotReady that Kubernetes suspects the network, and evicts no Pods from "
                         "them.",
-                        "NotReady 노드가 너무 많아 쿠버네티스가 네트워크 문제로 보고 Pod를 축출하지 않습니다.",
                     ),
                     as_sentence(clause(stopped.reason)), "bad", self._about,
                 )
@@ -263,7 +235,6 @@ class LostNodesTeller(InjectionTeller):
                     "tolerated", BLOCKED,
                     localized(
                         "{pod} tolerates a lost node without a time limit, so it is never evicted.",
-                        "{pod}(은/는) 노드 장애를 시간 제한 없이 용인하므로 축출되지 않습니다.",
                         pod=called(staying[0]),
                     ),
                     tone="bad", about=about,
@@ -277,7 +248,6 @@ class LostNodesTeller(InjectionTeller):
         if not self._has_evicted and not new and self.story.quiet_ns >= CONFIRMS_NS and ordered is None:
             sentence = localized(
                 "After a later change, the Pods on {name} are no longer wanted, so nothing there needs replacing.",
-                "그사이 다른 변경으로 {name}의 Pod가 필요 없어져, 대체할 것이 없습니다.",
                 name=self._name,
             )
             if not self.tell_obstacle():
@@ -288,12 +258,10 @@ class LostNodesTeller(InjectionTeller):
             sentence = (
                 localized(
                     "The Pods are marked for deletion, so their controllers create replacements for other workers.",
-                    "Pod가 삭제 대상으로 표시되어, 컨트롤러가 다른 워커에서 실행할 대체 Pod를 만듭니다.",
                 )
                 if is_evicted
                 else localized(
                     "The Pods on {name} are reported as ended, so their controllers replace them without waiting.",
-                    "{name}의 Pod가 종료되었다고 보고되어, 컨트롤러가 기다리지 않고 대체 Pod를 만듭니다.",
                     name=self._name,
                 )
             )
@@ -301,7 +269,6 @@ class LostNodesTeller(InjectionTeller):
                 sentence = localized(
                     "Another change has deleted the Pods on {name}, so their replacements need not wait for an "
                     "eviction.",
-                    "다른 변경으로 {name}의 Pod가 삭제되어, 축출을 기다리지 않고 대체 Pod가 만들어집니다.",
                     name=self._name,
                 )
             self.story.tell(self._replaced(sentence, main, new))
@@ -313,8 +280,7 @@ class LostNodesTeller(InjectionTeller):
                         localized(
                             "{pod} is Terminating but might still run, so its StatefulSet waits until the node is back "
                             "or deleted.",
-                            "{pod}(이/가) 아직 실행 중일 수도 있어, StatefulSet은 노드가 돌아오거나 삭제될 때까지 "
-                            "기다립니다.", pod=called(ordered),
+                            pod=called(ordered),
                         ),
                         tone="bad", about=pod_addresses([ordered]),
                     )
@@ -343,47 +309,32 @@ class LostNodesTeller(InjectionTeller):
     def _conclude(self, is_evicted: bool) -> None:
         bare = [pod for pod in self._pods.values() if controller_of(pod) is None]
         lost = (
-            localized(
-                "Nothing replaces {pods}, which no controller owns.",
-                "컨트롤러가 없는 {pods}(은/는) 다시 만들어지지 않습니다.",
-                pods=names(map(called, bare)),
-            )
+            localized("Nothing replaces {pods}, which no controller owns.", pods=names(map(called, bare)))
             if bare
             else ""
         )
         stay = (
-            localized(
-                "The old Pods stay Terminating until {name} is back.",
-                "이전 Pod는 {name}(이/가) 돌아올 때까지 Terminating으로 남습니다.",
-                name=self._name,
-            )
+            localized("The old Pods stay Terminating until {name} is back.", name=self._name)
             if is_evicted
             else ""
         )
         if len(bare) == len(self._pods):
             self.story.end(StepText("result", NOT_REPLACED, fitting(lost), stay, "bad", self._about))
             return
-        back = self.recovery() or localized(
-            "All replacements are ready after {time}.", "{time} 만에 대체 Pod가 모두 준비되었습니다.", time=self.took
-        )
+        back = self.recovery() or localized("All replacements are ready after {time}.", time=self.took)
         self.conclude(RECOVERED, both(back, lost or stay), stay if lost else "")
 
     def _end_by_return(self) -> None:
         sentence = (
-            localized(
-                "{name} is back after {time}, before any Pod was evicted.",
-                "Pod가 축출되기 전에 {name}(이/가) {time} 만에 돌아왔습니다.",
-                name=self._name, time=self.took,
-            )
+            localized("{name} is back after {time}, before any Pod was evicted.", name=self._name, time=self.took)
             if not self._has_evicted
             else localized(
                 "{name} is back after {time}, too late for the Pods that were evicted.",
-                "{name}(이/가) {time} 만에 돌아왔지만, Pod는 이미 축출된 뒤입니다.",
                 name=self._name, time=self.took,
             )
         )
         self.workloads = []
-        self.story.end(StepText("result", localized("Back", "복귀"), sentence, about=self._about))
+        self.story.end(StepText("result", localized("Back"), sentence, about=self._about))
 
     def look_back(self) -> None:
         """The return of a node has a story of its own."""

@@ -44,41 +44,25 @@ class MachineTeller(CommandTeller):
         title: str
         if self._verb == "create":
             title, sentence = (
-                localized("Add {node}", "{node} 추가", node=node),
-                localized(
-                    "A new machine, {node}, boots. The cluster does not know about it yet.",
-                    "새 머신 {node}(이/가) 부팅합니다. 클러스터는 아직 이 머신을 모릅니다.",
-                    node=node,
-                ),
+                localized("Add {node}", node=node),
+                localized("A new machine, {node}, boots. The cluster does not know about it yet.", node=node),
             )
         elif self._verb == "forget":
             title, sentence = (
                 REMOVE.filled({"node": node}),
-                localized(
-                    "The API server deletes the Node {node}. That does not switch its machine off.",
-                    "API 서버가 Node {node}(을/를) 삭제합니다. 머신이 꺼지는 것은 아닙니다.",
-                    node=node,
-                ),
+                localized("The API server deletes the Node {node}. That does not switch its machine off.", node=node),
             )
         elif self._verb == "delete":
             title, sentence = (
                 REMOVE.filled({"node": node}),
-                localized(
-                    "The machine {node} is switched off for good, with everything that ran on it.",
-                    "{node} 머신이 그 위에서 실행되던 모든 것과 함께 영구히 꺼집니다.",
-                    node=node,
-                ),
+                localized("The machine {node} is switched off for good, with everything that ran on it.", node=node),
             )
         else:
             title, sentence = (
                 cut(self.command.start.title),
-                localized(
-                    "You change the machines of the cluster: {what}.",
-                    "클러스터의 머신을 변경합니다: {what}.",
-                    what=cut(self.command.start.title, 60),
-                ),
+                localized("You change the machines of the cluster: {what}.", what=cut(self.command.start.title, 60)),
             )
-        return title, StepText("opening", localized("Machines", "머신 변경"), sentence, about=self._about)
+        return title, StepText("opening", localized("Machines"), sentence, about=self._about)
 
     def advance(self) -> None:
         if self._verb == "create":
@@ -95,11 +79,8 @@ class MachineTeller(CommandTeller):
         if node is not None and not self.story.has("registered"):
             self.story.tell(
                 StepText(
-                    "registered", localized("Registered", "등록"),
-                    localized(
-                        "Its kubelet registers with the API server, which stores a Node object for it.",
-                        "kubelet이 API 서버에 자신을 등록하고, API 서버는 Node 오브젝트를 저장합니다.",
-                    ),
+                    "registered", localized("Registered"),
+                    localized("Its kubelet registers with the API server, which stores a Node object for it."),
                     about=self._about,
                 )
             )
@@ -109,8 +90,6 @@ class MachineTeller(CommandTeller):
                 localized(
                     "{node} is Ready and can take Pods. Running Pods do not move there: the scheduler only places new "
                     "ones.",
-                    "{node}(이/가) Ready가 되어 Pod를 받을 수 있습니다. 스케줄러는 새 Pod만 배치하므로 기존 Pod는 옮겨 "
-                    "오지 않습니다.",
                     node=name,
                 ),
                 about=self._about,
@@ -129,20 +108,16 @@ class MachineTeller(CommandTeller):
         elif left:
             self.story.tell(
                 StepText(
-                    "orphans", localized("Node deleted", "노드 삭제"),
+                    "orphans", localized("Node deleted"),
                     localized(
                         "Its Node object is deleted. Its Pods stay until the Pod garbage collector is sure the node "
                         "is gone.",
-                        "Node 오브젝트가 삭제됩니다. Pod 가비지 컬렉터가 노드 삭제를 확인할 때까지 Pod는 목록에 "
-                        "남습니다.",
                     ),
                     tone="wait", about=pod_addresses(left),
                 )
             )
         elif self.is_over():
-            gone = localized(
-                "{node} has left the cluster.", "{node}(이/가) 클러스터에서 빠졌습니다.", node=short(self._node)
-            )
-            replaced = localized("Its Pods have been replaced elsewhere.", "그곳의 Pod는 다른 노드에서 대체되었습니다.")
+            gone = localized("{node} has left the cluster.", node=short(self._node))
+            replaced = localized("Its Pods have been replaced elsewhere.")
             is_replaced = self.workloads and not any(each.is_gone for each in self.workloads)
             self.conclude(DONE, both(both(gone, replaced if is_replaced else ""), self.recovery()))

@@ -10,14 +10,14 @@ from orrery.run.narration.stories.story import StepText
 from orrery.run.words.names import cut, object_name
 
 _WHY = {
-    401: localized("it does not know who is asking", "요청한 사용자를 확인할 수 없습니다"),
-    403: localized("a permission, a quota or a policy forbids it", "권한이나 쿼터, 정책이 허용하지 않습니다"),
-    404: localized("something that it names does not exist", "요청에 적힌 대상이 없습니다"),
-    409: localized("it conflicts with what is already stored", "이미 저장된 내용과 충돌합니다"),
-    422: localized("a field is not valid", "올바르지 않은 필드가 있습니다"),
-    429: localized("it is not allowed at the moment", "지금은 허용되지 않습니다"),
+    401: localized("it does not know who is asking"),
+    403: localized("a permission, a quota or a policy forbids it"),
+    404: localized("something that it names does not exist"),
+    409: localized("it conflicts with what is already stored"),
+    422: localized("a field is not valid"),
+    429: localized("it is not allowed at the moment"),
 }
-_MALFORMED = localized("the request is malformed", "요청의 형식이 잘못되었습니다")
+_MALFORMED = localized("the request is malformed")
 _WITHOUT_API = ("api", "entry", "quorum")
 
 
@@ -46,32 +46,23 @@ class RefusalTeller(CommandTeller):
             why = LocalizedText.of(outage.why.en, outage.why.ko) if outage is not None else ""
             quorum = self.sources.quorum.now()
             sentence = (
-                localized(
-                    "The request cannot be stored, because etcd has no leader with a majority.",
-                    "과반의 지지를 받는 etcd 리더가 없어 요청을 저장할 수 없습니다.",
-                )
+                localized("The request cannot be stored, because etcd has no leader with a majority.")
                 if quorum is not None and quorum.state != "held"
-                else localized(
-                    "The request cannot be stored, because no API server answers.",
-                    "응답하는 API 서버가 없어 요청을 저장할 수 없습니다.",
-                )
+                else localized("The request cannot be stored, because no API server answers.")
             )
-            title = localized("A request without an answer", "응답 없는 요청")
+            title = localized("A request without an answer")
             return title, self.story.steps[0].text if self.story.steps else StepText(
                 "held", WAITING, sentence, why, "bad"
             )
         subject = cut(object_name(f"{refusal.resource}/{refusal.name}"), 36)
         sentence = localized(
-            "The API server refuses to store the change, because {why}.",
-            "API 서버가 변경을 거부하고 저장하지 않습니다. {why}.",
-            why=_WHY.get(refusal.code, _MALFORMED),
+            "The API server refuses to store the change, because {why}.", why=_WHY.get(refusal.code, _MALFORMED),
         )
         background = localized(
             "The answer is {code} {reason}. The command's output has the whole message.",
-            "응답은 {code} {reason}입니다. 전체 메시지는 명령의 출력에 있습니다.",
             code=refusal.code, reason=refusal.reason,
         )
-        title = localized("Refused: {subject}", "거부됨: {subject}", subject=subject)
+        title = localized("Refused: {subject}", subject=subject)
         return title, StepText("refused", REFUSED, sentence, background, "bad")
 
     def advance(self) -> None:
@@ -82,10 +73,7 @@ class RefusalTeller(CommandTeller):
         elif self.story.state == "blocked" and not self.is_latest:
             self.story.end(
                 StepText(
-                    "result", localized("Not stored", "저장 안 됨"),
-                    localized(
-                        "The control plane answers again. So far, the request has not been stored.",
-                        "컨트롤 플레인이 다시 응답합니다. 이 요청은 지금까지 저장되지 않았습니다.",
-                    ),
+                    "result", localized("Not stored"),
+                    localized("The control plane answers again. So far, the request has not been stored."),
                 )
             )

@@ -14,13 +14,9 @@ from orrery.run.narration.stories.workload import can_move, workloads_of
 
 BOOTS_NS = 60 * SECOND  # a node that takes longer has another problem
 SETTLES_NS = 2 * SECOND  # until a kubelet has reported the real state of its Pods
-_SILENT = localized("No heartbeats arrive from {name}.", "{name}의 하트비트가 도착하지 않습니다.")
-_SILENT_BECAUSE = localized(
-    "No heartbeats arrive from {name}, because {cause}.", "{name}의 하트비트가 도착하지 않습니다. {cause}."
-)
-_NOT_READY_BECAUSE = localized(
-    "{name} is still not Ready, because {cause}.", "{name}(은/는) 아직 Ready가 아닙니다. {cause}."
-)
+_SILENT = localized("No heartbeats arrive from {name}.")
+_SILENT_BECAUSE = localized("No heartbeats arrive from {name}, because {cause}.")
+_NOT_READY_BECAUSE = localized("{name} is still not Ready, because {cause}.")
 
 
 def _returning(fault: ObservedFault) -> list[str]:
@@ -59,10 +55,9 @@ class ReturningNodesTeller(InjectionTeller):
         if self._evicted and not self.story.has("clean-up"):
             self.story.tell(
                 StepText(
-                    "clean-up", localized("Clean-up", "정리"),
+                    "clean-up", localized("Clean-up"),
                     localized(
                         "The kubelet finds {pods} marked for deletion in the meantime, and finishes the removal.",
-                        "kubelet이 그사이 삭제 대상이 된 {pods}를 발견하고 정리합니다.",
                         pods=has_pods(self._evicted),
                     ),
                     about=pod_addresses(leaving), by=BY_KUBELET,
@@ -78,23 +73,15 @@ class ReturningNodesTeller(InjectionTeller):
     def _opening(self) -> StepText:
         if off := [name for name in self._nodes if name in self.fault.before.off]:
             return StepText(
-                "opening", localized("Power on", "전원 켜짐"),
-                localized(
-                    "{name} has power again and boots. No container has survived.",
-                    "{name}에 전원이 들어와 부팅합니다. 살아남은 컨테이너는 없습니다.",
-                    name=self.fault.place(off),
-                ),
+                "opening", localized("Power on"),
+                localized("{name} has power again and boots. No container has survived.", name=self.fault.place(off)),
                 about=[f"host:{name}" for name in off],
             )
         return StepText(
-            "opening", localized("Reconnected", "연결 복구"),
+            "opening", localized("Reconnected"),
             both(
                 self.fault.sentence,
-                localized(
-                    "Heartbeats from {name} can arrive again.",
-                    "{name}의 하트비트가 다시 도착할 수 있습니다.",
-                    name=self._name,
-                ),
+                localized("Heartbeats from {name} can arrive again.", name=self._name),
             ),
             about=self._about,
         )
@@ -103,13 +90,11 @@ class ReturningNodesTeller(InjectionTeller):
         sentence = (
             localized(
                 "Heartbeats are back before the node controller gives up, so it still lists {name} as Ready.",
-                "노드 컨트롤러가 장애로 판단하기 전에 하트비트가 돌아와 {name}(은/는) Ready로 유지됩니다.",
                 name=names(self._nodes),
             )
             if self._was_ready
             else localized(
                 "The API server hears from {name} again, and the status that it gets is Ready.",
-                "{name}의 보고가 다시 API 서버에 도착하고, 상태는 Ready입니다.",
                 name=names(self._nodes),
             )
         )
@@ -130,14 +115,10 @@ class ReturningNodesTeller(InjectionTeller):
     def _conclude(self, running: int) -> None:
         if self._evicted or not running:
             sentence = localized(
-                "{name} is back, but no running Pod moves there: the scheduler only places new Pods.",
-                "{name}(이/가) 돌아왔지만 실행 중인 Pod는 옮겨 오지 않습니다. 스케줄러는 새 Pod만 배치합니다.",
-                name=self._name,
+                "{name} is back, but no running Pod moves there: the scheduler only places new Pods.", name=self._name,
             )
         else:
             sentence = localized(
-                "Nothing was evicted, so {name} has its {pods} ready again.",
-                "축출된 것이 없어 {name}의 {pods}가 그대로 다시 준비되었습니다.",
-                name=self._name, pods=has_pods(running),
+                "Nothing was evicted, so {name} has its {pods} ready again.", name=self._name, pods=has_pods(running),
             )
         self.conclude(RECOVERED, both(sentence, self.recovery()), about=self._about)

@@ -19,15 +19,11 @@ from orrery.run.narration.stories.workload import FollowedWorkload
 from orrery.run.narration.subjects.phrases import ready_too_briefly
 from orrery.run.words.reasons import clause
 
-_ONE_BY_ONE = localized("One by one", "차례로 교체")
+_ONE_BY_ONE = localized("One by one")
 _AT_ONCE = localized(
     "Removing the other version's Pods stays within maxUnavailable, so they go without waiting for a new one.",
-    "다른 버전의 Pod를 내려도 maxUnavailable을 넘지 않으므로, 새 Pod를 기다리지 않고 모두 제거합니다.",
 )
-_UNCHANGEABLE = localized(
-    "Running Pods are not edited. They are replaced by new ones from the new template.",
-    "실행 중인 Pod는 수정되지 않고, 새 템플릿으로 만든 Pod로 교체됩니다.",
-)
+_UNCHANGEABLE = localized("Running Pods are not edited. They are replaced by new ones from the new template.")
 
 
 def _template(document: Object | None) -> Object:
@@ -44,30 +40,20 @@ def _first_ready(workload: FollowedWorkload, pod: Object) -> StepText:
     sentence = (
         localized(
             "The first new Pod is ready on {node}. It counts as available once it has stayed ready for {seconds} s.",
-            "첫 번째 새 Pod가 {node}에서 준비되었습니다. {seconds}초 동안 그 상태를 유지해야 가용 Pod로 칩니다.",
             node=node, seconds=seconds,
         )
         if seconds
-        else localized(
-            "The first new Pod is ready on {node}, so the controller can remove an old one.",
-            "첫 번째 새 Pod가 {node}에서 준비되어, 컨트롤러가 이전 Pod 하나를 제거할 수 있습니다.",
-            node=node,
-        )
+        else localized("The first new Pod is ready on {node}, so the controller can remove an old one.", node=node)
     )
     background = (
         localized(
-            "This catches a version that crashes soon after it starts (minReadySeconds={seconds}).",
-            "시작 직후에 죽는 버전을 걸러 내기 위해서입니다(minReadySeconds={seconds}).",
-            seconds=seconds,
+            "This catches a version that crashes soon after it starts (minReadySeconds={seconds}).", seconds=seconds,
         )
         if seconds
-        else localized(
-            "A Pod is ready once its containers run and its readiness probe passes, if it has one.",
-            "컨테이너가 실행되고 readiness 프로브가 있다면 그것까지 통과해야 Pod가 준비됩니다.",
-        )
+        else localized("A Pod is ready once its containers run and its readiness probe passes, if it has one.")
     )
     return StepText(
-        "first", localized("First Pod ready", "첫 Pod 준비"), sentence, background, about=pod_addresses([pod]),
+        "first", localized("First Pod ready"), sentence, background, about=pod_addresses([pod]),
         by=BY_KUBELET, decision=ready_too_briefly(seconds) if seconds else None,
     )
 
@@ -103,47 +89,36 @@ class RolloutTeller(CommandTeller):
         new = [image_name(each) for each in _images(write.after) if each not in _images(write.before)]
         if _template(write.before) == _template(write.after):
             title, sentence = (
-                localized("Resumed", "재개"),
-                localized(
-                    "{name} is no longer paused, so its controller goes on with the rollout.",
-                    "{name}의 일시 중지가 풀려 컨트롤러가 롤아웃을 이어 갑니다.",
-                    name=name,
-                ),
+                localized("Resumed"),
+                localized("{name} is no longer paused, so its controller goes on with the rollout.", name=name),
             )
         elif self._had_set or "undo" in self.command.line.split():
             title, sentence = (
-                localized("Rollback", "롤백"),
-                localized(
-                    "{name} gets an earlier Pod template back. A rollback is just another rollout.",
-                    "{name}(이/가) 이전 Pod 템플릿으로 돌아갑니다. 롤백도 하나의 롤아웃일 뿐입니다.",
-                    name=name,
-                ),
+                localized("Rollback"),
+                localized("{name} gets an earlier Pod template back. A rollback is just another rollout.", name=name),
             )
         elif new:
             title, sentence = (
-                localized("New image", "새 이미지"),
+                localized("New image"),
                 localized(
                     "{name} now asks for the image {image}. Its Pods still have the old one, so they must be replaced.",
-                    "{name}(이/가) 이제 {image} 이미지를 지정합니다. 기존 Pod는 이전 이미지를 쓰므로 교체해야 합니다.",
                     name=name, image=new[0],
                 ),
             )
         elif _template(write.before).get("spec") == _template(write.after).get("spec"):
             title, sentence = (
-                localized("Rolling restart", "롤링 재시작"),
+                localized("Rolling restart"),
                 localized(
                     "Only the metadata in the Pod template of {name} changes, but that is enough to replace all its "
                     "Pods.",
-                    "{name}의 Pod 템플릿에서 메타데이터만 바뀌지만, 그것만으로도 모든 Pod가 교체됩니다.",
                     name=name,
                 ),
             )
         else:
             title, sentence = (
-                localized("New template", "새 템플릿"),
+                localized("New template"),
                 localized(
                     "The Pod template of {name} changes. Its Pods still follow the old one, so they must be replaced.",
-                    "{name}의 Pod 템플릿이 바뀝니다. 기존 Pod는 이전 템플릿을 따르므로 교체해야 합니다.",
                     name=name,
                 ),
             )
@@ -206,11 +181,7 @@ class RolloutTeller(CommandTeller):
                 "held", WAITING,
                 fitting(
                     sentence,
-                    localized(
-                        "The update strategy of {name} leaves some Pods on the old template.",
-                        "{name}의 업데이트 전략에 따라 일부 Pod는 이전 템플릿으로 남습니다.",
-                        name=first.name,
-                    ),
+                    localized("The update strategy of {name} leaves some Pods on the old template.", name=first.name),
                 ),
                 tone="wait", about=[first.address],
             )
@@ -222,8 +193,7 @@ class RolloutTeller(CommandTeller):
         limits = localized(
             "With {count} replicas, the strategy allows {surge} extra (maxSurge) and {unavailable} missing "
             "(maxUnavailable).",
-            "레플리카가 {count}개일 때 전략이 허용하는 초과는 {surge}개(maxSurge), 부족은 "
-            "{unavailable}개(maxUnavailable)입니다.", count=first.wanted, surge=surge, unavailable=unavailable,
+            count=first.wanted, surge=surge, unavailable=unavailable,
         )
         decision = self._resizing.decision(first, self._current_set(first))
         started = [pod for pod in new if uid_of(pod) not in self._first]
@@ -233,11 +203,10 @@ class RolloutTeller(CommandTeller):
         elif not started and len(old) < self._old_count and len(new) >= first.wanted:
             self.story.tell(
                 StepText(
-                    "set", localized("Old ReplicaSet", "이전 ReplicaSet"),
+                    "set", localized("Old ReplicaSet"),
                     localized(
                         "The earlier ReplicaSet still has all its Pods, so the controller only removes the "
                         "newer version.",
-                        "이전 ReplicaSet에 Pod가 그대로 있어, 컨트롤러는 새 버전의 Pod만 제거합니다.",
                     ),
                     about=[first.address], decision=decision,
                 )
@@ -246,7 +215,7 @@ class RolloutTeller(CommandTeller):
             return
         is_scaled_down = not old and self._old_count > 0 and not self._wants_old_pods(first)
         if is_scaled_down and not ready and len(first.ready) < first.wanted:
-            title = localized("Removed", "제거")
+            title = localized("Removed")
             self.story.tell(StepText("at-once", title, _AT_ONCE, limits, about=[first.address], decision=decision))
         elif ready and not self.story.has("first"):
             self.story.tell(_first_ready(first, ready[0]))
@@ -254,13 +223,11 @@ class RolloutTeller(CommandTeller):
             rule = (
                 localized(
                     "Up to {most} may be missing, so old Pods go while new ones are starting: {gone} of {all} so far.",
-                    "{most}까지는 부족해도 되므로 새 Pod가 시작되는 동안 이전 Pod를 내립니다({all}개 중 {gone}개).",
                 )
                 if unavailable
                 else localized(
                     "No Pod may be missing, so an old one goes only when a new one is available: {gone} of {all} so "
                     "far.",
-                    "Pod가 부족하면 안 되므로 새 Pod를 쓸 수 있어야 이전 Pod를 내립니다({all}개 중 {gone}개).",
                 )
             )
             counts = {
@@ -279,19 +246,13 @@ class RolloutTeller(CommandTeller):
     def _new_set(self, first: FollowedWorkload, limits: str) -> StepText:
         if self._had_set:
             return StepText(
-                "set", localized("Scaled up", "확장"),
-                localized(
-                    "That template's ReplicaSet still exists, so the Deployment controller scales it up again.",
-                    "그 템플릿의 ReplicaSet이 남아 있어 Deployment 컨트롤러가 이를 다시 늘립니다.",
-                ),
+                "set", localized("Scaled up"),
+                localized("That template's ReplicaSet still exists, so the Deployment controller scales it up again."),
                 limits, about=[first.address],
             )
         return StepText(
-            "set", localized("New ReplicaSet", "새 ReplicaSet"),
-            localized(
-                "The Deployment controller adds a ReplicaSet for the new version, which creates its first Pod.",
-                "Deployment 컨트롤러가 새 버전의 ReplicaSet을 추가하고, 그 ReplicaSet이 첫 Pod를 만듭니다.",
-            ),
+            "set", localized("New ReplicaSet"),
+            localized("The Deployment controller adds a ReplicaSet for the new version, which creates its first Pod."),
             limits, about=[first.address],
         )
 
@@ -300,21 +261,17 @@ class RolloutTeller(CommandTeller):
         if new:
             self.story.tell(
                 StepText(
-                    "set", localized("New Pods", "새 Pod"),
-                    localized(
-                        "No old Pod is left, so the new ReplicaSet starts all its Pods at once.",
-                        "이전 Pod가 모두 사라져 새 ReplicaSet이 Pod를 한꺼번에 시작합니다.",
-                    ),
+                    "set", localized("New Pods"),
+                    localized("No old Pod is left, so the new ReplicaSet starts all its Pods at once."),
                     about=[first.address], decision=decision,
                 )
             )
         elif len(old) < self._old_count:
             self.story.tell(
                 StepText(
-                    "stop", localized("All stop", "모두 종료"),
+                    "stop", localized("All stop"),
                     localized(
                         "The strategy is Recreate, so all old Pods have to stop before the first new one starts.",
-                        "전략이 Recreate여서 이전 Pod가 모두 종료된 뒤에야 새 Pod가 시작됩니다.",
                     ),
                     tone="wait", about=[first.address], decision=decision,
                 )
@@ -328,36 +285,21 @@ class RolloutTeller(CommandTeller):
                 "The StatefulSet replaces its Pods from the highest number down, each when the last is ready: {ready} "
                 "of "
                 "{wanted} so far.",
-                "StatefulSet은 번호가 큰 Pod부터, 앞의 것이 준비되면 다음 것을 교체합니다. {wanted}개 중 {ready}개 "
-                "완료.",
             )
             if first.kind == "StatefulSet"
-            else localized(
-                "The DaemonSet controller replaces its Pods node by node: {ready} of {wanted} so far.",
-                "DaemonSet 컨트롤러가 노드별로 Pod를 교체합니다. {wanted}개 중 {ready}개 완료.",
-            )
+            else localized("The DaemonSet controller replaces its Pods node by node: {ready} of {wanted} so far.")
         )
         counts = {"ready": sum(map(self.sources.is_ready, new)), "wanted": first.wanted}
         self.story.tell(StepText("each", _ONE_BY_ONE, rule.filled(counts), about=[first.address], by=BY_CONTROLLER))
 
     def stuck(self, workload: FollowedWorkload, obstacle: StoryObstacle) -> str:
-        sentence = localized(
-            "The rollout is stuck, because {cause}.", "롤아웃이 멈췄습니다. {cause}.", cause=obstacle.cause
-        )
+        sentence = localized("The rollout is stuck, because {cause}.", cause=obstacle.cause)
         if obstacle.key == "fault":  # the other Pods may still be replaced
-            return localized(
-                "The rollout cannot finish yet, because {cause}.",
-                "롤아웃이 아직 끝나지 못합니다. {cause}.",
-                cause=obstacle.cause,
-            )
+            return localized("The rollout cannot finish yet, because {cause}.", cause=obstacle.cause)
         serving = sum(map(self.sources.is_ready, self._split(workload)[1]))
         return both(
             sentence,
-            localized(
-                "The old version keeps running, with {pods}.",
-                "이전 버전의 {pods}는 계속 실행됩니다.",
-                pods=has_pods(serving),
-            )
+            localized("The old version keeps running, with {pods}.", pods=has_pods(serving))
             if serving
             else "",
         )
@@ -365,12 +307,8 @@ class RolloutTeller(CommandTeller):
     def _conclude(self, first: FollowedWorkload) -> None:
         sentence = localized(
             "The rollout is complete after {time}: {name} has {pods} ready, all on the wanted version.",
-            "{time} 만에 롤아웃이 끝났습니다. {name}의 {pods}가 원하는 버전으로 준비되었습니다.",
             time=self.took, name=first.name, pods=has_pods(len(first.ready)),
         )
-        kept = localized(
-            "The other ReplicaSet stays, scaled to 0, so that you can roll back.",
-            "롤백할 수 있도록 다른 ReplicaSet은 레플리카 0으로 남습니다.",
-        )
+        kept = localized("The other ReplicaSet stays, scaled to 0, so that you can roll back.")
         keeps = len(first.sets) > 1 and dig(first.document, "spec", "revisionHistoryLimit")
         self.conclude(DONE, both(sentence, self.recovery()), kept if keeps else "")

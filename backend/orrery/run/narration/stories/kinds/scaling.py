@@ -16,7 +16,7 @@ from orrery.run.narration.stories.wording import as_sentence, both, pod_addresse
 from orrery.run.narration.stories.workload import OWNERS, FollowedWorkload, nodes_of
 from orrery.run.words.reasons.workloads import DELETED_FIRST
 
-_AUTOSCALED = localized("Its autoscaler may change that number again.", "오토스케일러가 이 수를 다시 바꿀 수 있습니다.")
+_AUTOSCALED = localized("Its autoscaler may change that number again.")
 
 
 def target_of(sources: StorySources, autoscaler: Stored) -> Stored | None:
@@ -45,14 +45,10 @@ class ScalingTeller(CommandTeller):
         parts = {"name": first.name, "was": str(replicas_of(write.before)), "now": str(replicas_of(write.after))}
         sentence = localized(
             "The API server stores the new goal for {name}: {pods} instead of {was}. No Pod has changed yet.",
-            "API 서버가 {name}의 새 목표를 저장합니다. {was}개 대신 {pods}이며, 아직 바뀐 Pod는 없습니다.",
             pods=has_pods(replicas_of(write.after)), **parts,
         )
-        background = localized(
-            "You only state how many Pods you want. A controller then makes the cluster match.",
-            "사용자는 원하는 Pod 수만 선언하고, 컨트롤러가 클러스터를 거기에 맞춥니다.",
-        )
-        title = localized("Scale {name} from {was} to {now}", "{name} {was}개에서 {now}개로 조정", **parts)
+        background = localized("You only state how many Pods you want. A controller then makes the cluster match.")
+        title = localized("Scale {name} from {was} to {now}", **parts)
         return title, StepText("opening", STORED, sentence, background, about=[first.address])
 
     def is_about(self, uid: str) -> bool:
@@ -84,11 +80,10 @@ class ScalingTeller(CommandTeller):
         if not self.story.has("counted"):
             self.story.tell(
                 StepText(
-                    "counted", localized("Too few", "부족"),
+                    "counted", localized("Too few"),
                     localized(
                         "The {kind} controller wants {wanted} and counts {found}, so it asks the API server for "
                         "{missing} more.",
-                        "{wanted}가 필요한데 현재 {found}개여서 {kind} 컨트롤러가 {missing}개를 더 요청합니다.",
                         kind=first.counter, wanted=has_pods(first.wanted), found=len(self._before), missing=missing,
                     ),
                     about=[first.address, *pod_addresses(new)], decision=first.counted(len(self._before)),
@@ -100,17 +95,13 @@ class ScalingTeller(CommandTeller):
     def _shrink(self, first: FollowedWorkload, surplus: int) -> None:
         sentence = localized(
             "The {kind} controller counts {found} and wants {wanted}, so it deletes {surplus}.",
-            "{found}가 있는데 목표는 {wanted}개여서 {kind} 컨트롤러가 {surplus}개를 삭제합니다.",
             kind=first.counter, found=has_pods(len(self._before)), wanted=first.wanted, surplus=surplus,
         )
-        background = localized(
-            "A deleted Pod stops receiving requests, and gets some time to shut down.",
-            "삭제된 Pod는 더 이상 요청을 받지 않으며, 종료 유예 시간이 주어집니다.",
-        )
+        background = localized("A deleted Pod stops receiving requests, and gets some time to shut down.")
         about = [first.address, *pod_addresses(first.leaving)]
         self.story.tell(
             StepText(
-                "counted", localized("Too many", "초과"), both(sentence, self._rule(first)), background, about=about,
+                "counted", localized("Too many"), both(sentence, self._rule(first)), background, about=about,
                 decision=first.counted(len(self._before)),
             )
         )
@@ -118,7 +109,7 @@ class ScalingTeller(CommandTeller):
     def _rule(self, first: FollowedWorkload) -> str:
         """Returns how the controller has chosen the Pods to delete."""
         if first.kind == "StatefulSet" and first.wanted:
-            return localized("The highest numbers go first.", "번호가 큰 Pod부터 삭제합니다.")
+            return localized("The highest numbers go first.")
         facts = (self.sources.facts.last(f"pod:{uid}", "deleted") for uid in self._before)
         reason = next((fact.reason for fact in facts if fact is not None), None)
         return as_sentence(DELETED_FIRST[reason.rule]) if isinstance(reason, TooManyPods) and reason.rule else ""

@@ -26,11 +26,9 @@ _ANY_NAME = {*_NAMES, *_FIRST_NAMES, *_LAST_NAMES}
 
 _UNCLEAR_IDS = localized(
     "it is not clear which column contains the ids: add a header row with the columns 'id' and 'name'",
-    "어느 열이 학번인지 알 수 없습니다. 첫 행에 열 이름 '학번'과 '이름'을 추가하세요.",
 )
 _UNCLEAR_NAMES = localized(
     "it is not clear which column contains the names: use a header row with one column 'name' for each column 'id'",
-    "어느 열이 이름인지 알 수 없습니다. 머리글 행에 '학번' 열마다 '이름' 열이 하나씩 있게 하세요.",
 )
 
 
@@ -131,8 +129,6 @@ def _check_unheaded(header: ListRow, rows: Sequence[ListRow], blocks: Sequence[S
                 raise ValueError(localized(
                     "line {line} has '{cell}' in a column without a heading: add the heading, or put a name that "
                     "contains a comma in quotation marks",
-                    "{line}행의 '{cell}' 값이 머리글 없는 열에 있습니다. 머리글을 추가하거나, 쉼표가 든 이름이라면 "
-                    "따옴표로 묶으세요.",
                     line=row.line, cell=row.at(at)[:40],
                 ))
 

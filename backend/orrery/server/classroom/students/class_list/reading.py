@@ -63,8 +63,6 @@ def read_class_list(data: bytes) -> list[ListedStudent]:
             raise ValueError(localized(
                 "line {line} does not look like a student ('{text}'): delete it, or give it an id and a name like "
                 "the others",
-                "{line}행('{text}')은 학생이 아닌 것 같습니다. 삭제하거나, 다른 행과 같은 형식의 학번과 이름을 "
-                "입력하세요.",
                 line=entry.row.line, text=" ".join(student).strip(),
             ))
         lines[student.id] = entry.row.line
@@ -116,8 +114,7 @@ def _check_titles(titles: Sequence[ListRow], block: StudentColumns, rows: Sequen
     for row in titles:
         if shape(row.at(block.id)) in ids and all(row.at(at)[:1].isalpha() for at in block.name[:1]):
             raise ValueError(localized(
-                "line {line} looks like a student, but is above the header: move the header to the top",
-                "{line}행은 학생인 것 같은데 머리글보다 위에 있습니다. 머리글을 맨 위로 옮기세요.", line=row.line,
+                "line {line} looks like a student, but is above the header: move the header to the top", line=row.line,
             ))
 
 
@@ -155,31 +152,24 @@ def _is_unicode(data: bytes) -> bool:
 def _problem(entry: _Entry, earlier: int | None, *, is_garbled: bool) -> str:
     student, line = entry.student, entry.row.line
     if not student.id or (entry.needs_name and not student.name):
-        return localized(
-            "line {line} is missing an id or a name: add it, or delete the line",
-            "{line}행에 학번이나 이름이 없습니다. 입력하거나 그 행을 삭제하세요.", line=line,
-        )
+        return localized("line {line} is missing an id or a name: add it, or delete the line", line=line)
     if max(map(len, student)) > MOST_CHARACTERS:
         return localized(
-            "line {line} has an id or name longer than {most} characters: shorten it",
-            "{line}행의 학번이나 이름이 {most}자를 넘습니다. 줄여 주세요.", line=line, most=MOST_CHARACTERS,
+            "line {line} has an id or name longer than {most} characters: shorten it", line=line, most=MOST_CHARACTERS,
         )
     if _ROUNDED.fullmatch(student.id):
         return localized(
             "line {line}: Excel has rounded the id to {id}; format the column as text, and enter the ids again",
-            "{line}행: Excel이 학번을 {id} 형태로 반올림했습니다. 열 서식을 텍스트로 바꾸고 학번을 다시 입력하세요.",
             line=line, id=student.id,
         )
     if is_garbled:
         return localized(
             "line {line}: the name '{name}' looks garbled; check it, and in Excel, save the file as 'CSV UTF-8'",
-            "{line}행: 이름 '{name}'의 글자가 깨진 것 같습니다. 확인하고 Excel에서 'CSV UTF-8' 형식으로 저장하세요.",
             line=line, name=student.name,
         )
     if earlier is not None:
         return localized(
             "lines {earlier} and {line} have the same id {id}: correct or delete one",
-            "{earlier}행과 {line}행의 학번이 같습니다: {id}. 하나를 수정하거나 삭제하세요.",
             earlier=earlier, line=line, id=student.id,
         )
     return ""

@@ -18,13 +18,9 @@ MOST_COLUMNS = 100  # further ones are not looked at
 WORKBOOKS = (b"PK\3\4", b"\xd0\xcf\x11\xe0")  # how .xlsx and .xls begin
 
 _PROTECTED = re.compile(r"'(.+)|=\"(.*)\"")  # from being converted by a spreadsheet
-_NOT_TEXT = localized(
-    "this file cannot be read as text: in Excel, save it as 'CSV UTF-8'",
-    "텍스트로 읽을 수 없는 파일입니다. Excel에서 'CSV UTF-8' 형식으로 저장하세요.",
-)
+_NOT_TEXT = localized("this file cannot be read as text: in Excel, save it as 'CSV UTF-8'")
 WRONG_SIZE = localized(
-    "a class list needs 1 to {most} students, one per row, each with an id and a name",
-    "수강생 명단에는 학번과 이름이 있는 행이 1개 이상 {most}개 이하로 있어야 합니다.", most=MOST_LISTED,
+    "a class list needs 1 to {most} students, one per row, each with an id and a name", most=MOST_LISTED,
 )
 
 
@@ -83,8 +79,7 @@ def _split(text: str, separator: str) -> list[ListRow]:
                 break
     except csv.Error:
         raise ValueError(localized(
-            "line {line} has an unclosed quotation mark or a very long cell: correct it",
-            "{line}행에 닫히지 않은 따옴표나 너무 긴 셀이 있습니다. 수정하세요.", line=line,
+            "line {line} has an unclosed quotation mark or a very long cell: correct it", line=line,
         )) from None
     return rows
 

@@ -39,23 +39,19 @@ def _is_available(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="aggregated-api",
-    title=localized("Your own API server", "직접 만든 API 서버"),
+    title=localized("Your own API server"),
     text=localized(
         "The API server forwards requests for some API groups to other servers. This is how metrics-server works.",
-        "API 서버는 일부 그룹의 요청을 다른 서버로 넘깁니다. 메트릭 서버가 이렇게 동작합니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
         Do("run and register it", lambda run: run.actions.apply(_documents())),
         Wait("it is available", _is_available, 2 * MINUTE),
         START,
-        say("An APIService delegates an API group to a server running in a Pod.",
-            "APIService가 API 그룹 하나를 Pod에서 실행되는 서버에 맡깁니다.",
-            GROUPS),
+        say("An APIService delegates an API group to a server running in a Pod.", GROUPS),
         *_type("forecasts"),
         Expect("it answers", lambda run: "seoul" in output(run, "forecasts") and "busan" in output(run, "forecasts")),
         say("kubectl calls the API server as usual, and the API server forwards the request to the Pod.",
-            "kubectl은 평소처럼 API 서버에 요청하고, API 서버가 그 요청을 Pod로 넘깁니다.",
             focus.picture("api-groups", focus.last_request(resource="forecasts"), focus.step("handler"))),
         Do("delete the Pod", lambda run: run.actions.delete("pods", "default", NAME)),
         Wait("it is gone", lambda run: state.stored(run, PODS, NAME) is None),
@@ -63,9 +59,7 @@ SCENE = Scene(
         *_type("pods"),
         Expect("its group fails", lambda run: "ServiceUnavailable" in output(run, "forecasts")),
         Expect("others work", lambda run: "No resources found" in output(run, "pods")),
-        say("If the Pod goes down, only its API group fails. Other groups still work.",
-            "그 Pod가 없어지면 그 그룹만 실패합니다. 다른 종류는 그대로 동작합니다.",
-            GROUPS),
+        say("If the Pod goes down, only its API group fails. Other groups still work.", GROUPS),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

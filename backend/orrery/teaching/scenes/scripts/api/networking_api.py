@@ -65,11 +65,10 @@ def _send_wrong(run: SceneRun) -> None:
 
 SCENE = Scene(
     id="networking-api",
-    title=localized("Ingress and NetworkPolicy", "Ingress와 NetworkPolicy"),
+    title=localized("Ingress and NetworkPolicy"),
     text=localized(
         "An Ingress or a NetworkPolicy only describes how traffic should be handled. The actual work is done by "
         "add-ons that are not part of Kubernetes.",
-        "둘 다 트래픽을 기술하는 오브젝트입니다. 실제 일은 쿠버네티스에 들어 있지 않은 프로그램이 합니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
@@ -87,7 +86,6 @@ SCENE = Scene(
         Expect("no controller gave it an address", lambda run: not dig(
             state.stored(run, INGRESSES, "shop"), "status", "loadBalancer", "ingress")),
         say("An Ingress routes /cart to a Service. It has no address until an ingress controller is installed.",
-            "Ingress는 /cart를 Service로 연결합니다. Ingress 컨트롤러를 설치하기 전에는 주소가 없습니다.",
             focus.applications(focus.object_(INGRESSES, "shop"))),
         Do("create a wrong Ingress", _send_wrong),
         Wait("422 Invalid", lambda run: api.code(run, "wrong") == 422),
@@ -102,10 +100,8 @@ SCENE = Scene(
         Expect("only cart gets an answer", lambda run: (
             "Hello" in output(run, "cart") and "curl: (28)" in output(run, "guest"))),
         say("A NetworkPolicy isolates the database and allows traffic only from Pods labelled cart.",
-            "NetworkPolicy는 데이터베이스 둘레에 경계를 만들고 cart 레이블의 Pod만 허용합니다.",
             focus.applications(focus.object_(NETWORKPOLICIES, "database"))),
         say("The API server just stores the policy. The network plugin on each node receives it through a watch.",
-            "API 서버는 정책을 저장만 합니다. watch가 이를 모든 노드의 네트워크 플러그인에 전달합니다.",
             focus.picture("watchers", focus.last_request(resource="networkpolicies", verb="create"),
                           focus.step("watch"), "watcher:kindnetd")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES, *CALLERS)),

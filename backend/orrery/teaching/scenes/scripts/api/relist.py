@@ -49,11 +49,10 @@ def _names(run: SceneRun) -> list[str]:
 
 SCENE = Scene(
     id="relist",
-    title=localized("410 Gone: list again", "410 Gone: 다시 목록부터"),
+    title=localized("410 Gone: list again"),
     text=localized(
         "If a client tries to resume a watch from too far in the past, the API server returns 410. The client then "
         "fetches the list again.",
-        "watch를 이어 갈 지점이 너무 오래되면 API 서버는 410으로 답합니다. 클라이언트는 목록을 다시 읽습니다.",
     ),
     steps=(
         START,
@@ -62,13 +61,11 @@ SCENE = Scene(
         Do("leave", _leave),
         Wait("it is stored", lambda run: CONFIGMAPS.key("default", "while-away") in run.projections.objects.by_key),
         say("A client fetches the list and disconnects. An object created after that is missing from its cache.",
-            "클라이언트가 목록을 읽고 연결을 끊습니다. 그사이 생긴 오브젝트는 캐시에 없습니다.",
             CLIENT),
         Do("restart all API servers", _crash_all),
         Wait("the old watch is answered 410", _watch_again, MINUTE),
         Expect("its reason is Expired", lambda run: (_gone(run) or {})["reason"] == "Expired"),
         say("The API servers restart and lose their event history. Watching from the old version returns 410 Gone.",
-            "API 서버가 재시작해 지난 이벤트를 잃습니다. 이전 버전부터의 watch는 410 Gone입니다.",
             CLIENT),
         Do("list again", lambda run: api.send(run, "fresh", "GET", ALL)),
         Wait("the new list", lambda run: api.code(run, "fresh") == 200),
@@ -79,8 +76,6 @@ SCENE = Scene(
             event for event in trace.events(run, CacheSynced) if "too old resource version" in event.relisted
         ], 60 * SECOND),
         Do("close the watch", lambda run: api.close_watch(run, "watch")),
-        say("The client fetches the list again, finds the object it missed and watches from the new version.",
-            "그래서 목록을 다시 읽어 놓친 오브젝트를 받고, 새 버전부터 watch합니다.",
-            CLIENT),
+        say("The client fetches the list again, finds the object it missed and watches from the new version.", CLIENT),
     ),
 )

@@ -75,11 +75,8 @@ POLL = (
 
 SCENE = Scene(
     id="watch",
-    title=localized("Watching instead of polling", "폴링 대신 watch"),
-    text=localized(
-        "A single request stays open and delivers changes in order, so clients do not need to poll.",
-        "요청 하나를 열어 두면 변경이 일어난 순서대로 옵니다. 폴링할 필요가 없습니다.",
-    ),
+    title=localized("Watching instead of polling"),
+    text=localized("A single request stays open and delivers changes in order, so clients do not need to poll."),
     steps=(
         Do("fill the collection", _fill),
         Wait("it is full", lambda run: all(
@@ -91,27 +88,21 @@ SCENE = Scene(
         Wait("the list", lambda run: api.code(run, "list") == 200),
         Do("open a watch", _open),
         Wait("it is open", lambda run: api.code(run, "watch") == 200),
-        say("Two clients read the list into their caches. One of them then opens a watch.",
-            "두 클라이언트가 목록을 읽어 캐시에 둡니다. 그중 하나는 이어서 watch를 엽니다.",
-            CLIENTS),
+        say("Two clients read the list into their caches. One of them then opens a watch.", CLIENTS),
         Do("create", lambda run: api.send(
             run, "made", "POST", ALL, manifests.config_map("news", headline="first"))),
         Wait("ADDED", lambda run: api.event_types(run, "watch") == ["ADDED"]),
         say("The watcher receives a new object immediately, as one small event. The poller has not seen it yet.",
-            "새 오브젝트는 작은 이벤트로 watch하는 쪽에 바로 도착합니다. 폴링하는 쪽은 아직 모릅니다.",
             CLIENTS),
         Do("forget what was heard", trace.clear),
         *POLL * 5,
         Expect("no component polled", lambda run: not _polls(run)),
-        say("The poller keeps fetching the whole list even when nothing changes. The watch stays idle.",
-            "폴링은 변경이 없어도 전체 목록을 계속 받아 옵니다. watch는 아무것도 보내지 않습니다.",
-            CLIENTS),
+        say("The poller keeps fetching the whole list even when nothing changes. The watch stays idle.", CLIENTS),
         Do("change", _change),
         Wait("MODIFIED", lambda run: api.event_types(run, "watch") == ["ADDED", "MODIFIED"]),
         Do("delete", lambda run: api.send(run, "gone", "DELETE", ONE)),
         Wait("DELETED", lambda run: api.event_types(run, "watch") == ["ADDED", "MODIFIED", "DELETED"]),
         say("The watcher receives an update and a deletion in order. The poller still has the deleted object.",
-            "수정과 삭제가 순서대로 도착합니다. 폴링하는 쪽에는 삭제된 오브젝트가 남아 있습니다.",
             CLIENTS),
         Expect("in the order of their revisions", _in_order),
         Expect("the API server had it from a watch of etcd", _came_through_etcd),

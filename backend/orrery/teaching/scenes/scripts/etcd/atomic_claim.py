@@ -50,21 +50,18 @@ def _together(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="atomic-claim",
-    title=localized("All or nothing", "전부 아니면 전무"),
+    title=localized("All or nothing"),
     text=localized(
         "Two Services request the same cluster IP. Only one gets it, because an etcd transaction checks and reserves "
         "the address in a single step.",
-        "두 Service가 같은 클러스터 IP를 원합니다. etcd 트랜잭션이 확인과 쓰기를 한 번에 처리합니다.",
     ),
     steps=(
         START,
         Do("create both at once", _race),
         Wait("both are answered", lambda run: all(_codes(run))),
         say("Two Services request the same address. Each transaction writes two keys, but only if the address is free.",
-            "두 Service가 같은 주소를 원합니다. 각 트랜잭션은 주소가 비어 있을 때만 키 두 개를 씁니다.",
             focus.picture("transactions", CLAIM, focus.part("requests"))),
         say("etcd checks and writes in one step. One transaction writes both keys, and the other writes nothing.",
-            "etcd는 확인과 쓰기를 한 번에 처리합니다. 한쪽은 두 키를 모두 쓰고, 다른 쪽은 아무것도 쓰지 못합니다.",
             focus.picture("transactions", CLAIM, whole=True)),
         Expect("one succeeds, one is refused", lambda run: _codes(run) == [201, 422]),
         Expect("the refusal names the field", lambda run: any(
@@ -72,7 +69,6 @@ SCENE = Scene(
         Expect("transactions with conditions and several writes", lambda run: _transactions(run) and all(
             len(txn.compare) >= 2 and len(txn.success) == 2 for txn in _transactions(run))),
         say("Here, both keys have the same revision. A real API server reserves the address in a separate write.",
-            "여기서는 두 키의 리비전이 같습니다. 실제 API 서버는 별도의 쓰기로 주소를 먼저 예약합니다.",
             focus.picture("revisions", lambda run: f"key:{SERVICES.key('default', _winner(run))}", CLAIM)),
         Expect("both keys in one revision", _together),
         Expect("only the winner is stored", lambda run: [

@@ -54,29 +54,23 @@ def _told(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="cluster-settings",
-    title=localized("The cluster's own settings", "클러스터의 설정도 etcd에"),
-    text=localized(
-        "etcd also stores kubeadm's configuration and network policies, but it does not enforce them.",
-        "kubeadm의 설정과 NetworkPolicy도 etcd에 저장됩니다. 저장과 적용은 다른 일입니다.",
-    ),
+    title=localized("The cluster's own settings"),
+    text=localized("etcd also stores kubeadm's configuration and network policies, but it does not enforce them."),
     steps=(
         START,
         Do("read it", lambda run: api.send(run, "kubeadm", "GET", KUBEADM)),
         Wait("it is read", lambda run: api.code(run, "kubeadm") == 200),
         Expect("it tells the Pod subnet", _tells_the_subnet),
         say("The cluster's own settings are in etcd: kubeadm keeps its configuration in a ConfigMap.",
-            "클러스터 자체의 설정도 etcd에 있습니다. kubeadm이 설정을 ConfigMap으로 남깁니다.",
             focus.picture("keys", focus.object_(CONFIGMAPS, "kubeadm-config", "kube-system"),
                           "field:podSubnet", "field:dnsDomain")),
         Do("write a policy", _write),
         Wait("all members have applied it", _everywhere),
         say("A NetworkPolicy is stored under a key like any other object. To etcd, its rules are just data.",
-            "NetworkPolicy도 키 하나입니다. etcd에게 그 규칙은 값일 뿐입니다.",
             focus.picture("keys", f"key:{POLICY_KEY}", "field:from", "field:policyTypes")),
         Expect("it is stored", lambda run: state.stored(run, NETWORKPOLICIES, "only-web") is not None),
         Wait("the network plugin of every worker is told", _told),
         say("etcd does not enforce the policy. That is the job of kindnetd, the network plugin on each node.",
-            "etcd는 정책을 적용하지 않습니다. 적용은 각 노드의 네트워크 플러그인 kindnetd가 합니다.",
             focus.picture("key-path", f"key:{POLICY_KEY}", "watcher:kindnetd")),
     ),
 )

@@ -67,11 +67,10 @@ def _the_same(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="etcd-archive",
-    title=localized("Incremental backup", "증분 백업"),
+    title=localized("Incremental backup"),
     text=localized(
         "We save one snapshot and from then on record only the changes. Combining the two produces a new full "
         "snapshot.",
-        "스냅샷을 한 번 저장하고, 그 뒤로는 바뀐 것만 적습니다. 둘을 합치면 온전한 스냅샷이 됩니다.",
     ),
     steps=(
         Do("delete an earlier backup", lambda run: _type(run, "clear", f"rm -rf {WHERE} {BUILT} {WHOLE}")),
@@ -79,9 +78,7 @@ SCENE = Scene(
         START,
         Do("begin", lambda run: _type(run, "backup", f"etcd-backup run --dir {WHERE} --every 600s")),
         Wait("the snapshot is there", lambda run: "saved " in output(run, "backup"), MINUTE),
-        say("An incremental backup begins with one full snapshot.",
-            "증분 백업은 전체 스냅샷 하나로 시작합니다.",
-            focus.picture("revisions", BACKUP)),
+        say("An incremental backup begins with one full snapshot.", focus.picture("revisions", BACKUP)),
         *_turn("1"),
         *_turn("2"),
         *_turn("3"),
@@ -89,7 +86,6 @@ SCENE = Scene(
         Expect("the hash chain of the records is complete", lambda run: not _archive(run).torn),
         Expect("a record is small", _small),
         say("After that, only changes are saved. An archive of three changes is much smaller than the snapshot.",
-            "그 뒤로는 변경만 저장합니다. 세 번의 변경을 담은 기록은 스냅샷보다 훨씬 작습니다.",
             focus.picture("revisions", BACKUP, focus.object_(CONFIGMAPS, "ledger"))),
         Do("stop", lambda run: terminal.interrupt(run, "backup")),
         Wait("it has stopped", lambda run: finished(run, "backup")),
@@ -98,7 +94,6 @@ SCENE = Scene(
         Do("list", lambda run: _type(run, "list", f"etcd-backup list --dir {WHERE}")),
         Wait("they are there", lambda run: all(finished(run, note) for note in ("whole", "build", "list"))),
         say("Merging the archive into the snapshot produces a new full snapshot.",
-            "스냅샷에 변경 기록을 합치면 새 전체 스냅샷이 됩니다.",
             focus.picture("revisions", BACKUP, f"file:cp-1:{BUILT}")),
         Expect("it tells its span", lambda run: " revisions " in output(run, "list")),
         Expect("it is of the last archived revision", lambda run: (

@@ -48,12 +48,10 @@ def _is_damaged(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="etcd-backup",
-    title=localized("A snapshot of etcd", "etcd 스냅샷"),
+    title=localized("A snapshot of etcd"),
     text=localized(
         "We take a snapshot of a running member and verify it. A damaged copy is rejected. The snapshot file also "
         "works with real etcd.",
-        "실행 중인 멤버의 스냅샷을 저장하고 확인합니다. 망가진 파일은 복원되지 않습니다. 실제 etcd도 이 파일을 "
-        "읽습니다.",
     ),
     steps=(
         Do("create a ConfigMap", lambda run: run.actions.apply([manifests.config_map("kept", color="red")])),
@@ -63,7 +61,6 @@ SCENE = Scene(
         Wait("it is saved", lambda run: finished(run, "save"), MINUTE),
         Expect("it says so", lambda run: output(run, "save").endswith(f"Snapshot saved at {FILE}\n")),
         say("A snapshot saves etcd's entire database to one file while etcd keeps running.",
-            "스냅샷은 실행 중인 etcd의 데이터베이스 전체를 파일 하나에 저장합니다.",
             focus.picture("snapshots", SAVED)),
         Expect("the object is in the file", lambda run: b'"red"' in _saved(run)[KEY]),
         Do("status", lambda run: terminal.type_line(
@@ -73,7 +70,6 @@ SCENE = Scene(
         Do("change the ConfigMap", lambda run: run.actions.apply([manifests.config_map("kept", color="blue")])),
         Wait("it is changed", lambda run: dig(state.stored(run, CONFIGMAPS, "kept"), "data", "color") == "blue"),
         say("A snapshot captures one revision. It has the old value, \"red\", but not the new one, \"blue\".",
-            "스냅샷은 한 리비전에서 끝납니다. red는 들어 있지만, 나중에 바꾼 blue는 없습니다.",
             focus.picture("revisions", SAVED, f"key:{KEY}")),
         Do("copy", lambda run: terminal.type_line(run, "copy", f"cp {FILE} {DAMAGED}", host="cp-1")),
         Wait("it is copied", lambda run: finished(run, "copy")),
@@ -83,7 +79,6 @@ SCENE = Scene(
             run, "refused", f"etcdutl snapshot restore {DAMAGED} --data-dir /tmp/restored", host="cp-1")),
         Wait("it answers", lambda run: finished(run, "refused")),
         say("One bit flips in a copy, so the checksum no longer matches. etcdutl refuses to restore that copy.",
-            "복사본의 비트 하나가 뒤집히자 체크섬이 맞지 않습니다. etcdutl이 복원을 거부합니다.",
             focus.together(focus.picture("snapshots", SAVED, f"file:cp-1:{DAMAGED}", focus.part("sums")),
                            focus.output("refused", "Error", only="^Error", width=44))),
         Expect("it is refused", lambda run: "Error: expected sha256 [" in output(run, "refused")),
@@ -92,7 +87,6 @@ SCENE = Scene(
             run, "hashes", f"etcdctl endpoint hashkv --cluster --rev={_revision(run)}", host="cp-1")),
         Wait("they answer", lambda run: finished(run, "hashes")),
         say("Running members can be verified too: they all report the same hash for their data.",
-            "실행 중인 멤버도 검사할 수 있습니다. 모든 멤버의 키 해시가 같습니다.",
             focus.picture("copies", focus.part("hashes"))),
         Expect("all the same", _hashes_agree),
         Do("leave", lambda run: terminal.close(run, *NOTES)),

@@ -47,10 +47,9 @@ def _status(run: SceneRun, note: str) -> tuple[int, int]:
 
 SCENE = Scene(
     id="etcd-compaction",
-    title=localized("Compaction and defragmentation", "압축과 조각 모음"),
+    title=localized("Compaction and defragmentation"),
     text=localized(
         "Old versions remain readable until they are compacted. The file does not shrink until it is defragmented.",
-        "옛 버전은 압축하기 전까지 읽을 수 있습니다. 파일은 조각 모음을 해야 줄어듭니다.",
     ),
     steps=(
         Do("make a ConfigMap", lambda run: api.send(
@@ -64,26 +63,20 @@ SCENE = Scene(
         Expect("the first version is still there", lambda run: '"first"' in output(run, "past")),
         Do("ask for the size", lambda run: _type(run, "full", "endpoint status -w json")),
         Wait("it answers", lambda run: finished(run, "full")),
-        say("etcd keeps old versions of each object. After 24 changes, the first version is still readable.",
-            "etcd는 오브젝트의 이전 버전을 보관합니다. 24번 수정한 뒤에도 첫 버전을 읽을 수 있습니다.",
-            VERSIONS),
+        say("etcd keeps old versions of each object. After 24 changes, the first version is still readable.", VERSIONS),
         Do("compact", _compact),
         Wait("it is done", lambda run: finished(run, "compact"), MINUTE),
         Do("read the first version again", lambda run: _type(
             run, "gone", f"get {KEY} --rev={api.version_of(run, 'made')}")),
         Wait("it answers", lambda run: finished(run, "gone")),
         Expect("it has been compacted", lambda run: "required revision has been compacted" in output(run, "gone")),
-        say("Compaction removes the old versions. Reading the first one now fails.",
-            "압축하면 이전 버전이 삭제됩니다. 이제 첫 버전은 읽을 수 없습니다.",
-            VERSIONS),
+        say("Compaction removes the old versions. Reading the first one now fails.", VERSIONS),
         Do("ask for the size", lambda run: _type(run, "freed", "endpoint status -w json")),
         Wait("it answers", lambda run: finished(run, "freed")),
         Expect("less of the file is in use",
                lambda run: _status(run, "freed")[1] < _status(run, "full")[1] - CHANGES * BLOB_BYTES // 2),
         Expect("the file is as large as before", lambda run: _status(run, "freed")[0] >= _status(run, "full")[0]),
-        say("Compaction does not shrink the database files. Much of each file is now empty.",
-            "압축해도 데이터베이스 파일은 줄지 않습니다. 파일 안에 빈 공간이 생길 뿐입니다.",
-            SIZES),
+        say("Compaction does not shrink the database files. Much of each file is now empty.", SIZES),
         Do("defragment", lambda run: _type(run, "defrag", "defrag")),
         Wait("it is done", lambda run: finished(run, "defrag"), MINUTE),
         Do("ask for the size", lambda run: _type(run, "small", "endpoint status -w json")),
@@ -91,9 +84,7 @@ SCENE = Scene(
         Expect("the file is smaller",
                lambda run: _status(run, "small")[0] < _status(run, "freed")[0] - CHANGES * BLOB_BYTES // 2),
         Expect("Kubernetes does not notice", lambda run: state.stored(run, CONFIGMAPS, "churn") is not None),
-        say("Defragmentation frees the unused space, one member at a time. The file on cp-1 has shrunk.",
-            "조각 모음은 멤버마다 따로 빈 공간을 반환합니다. cp-1의 파일이 줄었습니다.",
-            SIZES),
+        say("Defragmentation frees the unused space, one member at a time. The file on cp-1 has shrunk.", SIZES),
         Do("leave", lambda run: terminal.close(run, *NOTES)),
     ),
 )

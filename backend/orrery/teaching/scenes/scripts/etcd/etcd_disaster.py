@@ -28,11 +28,10 @@ def _config() -> ClusterConfig:
 
 SCENE = Scene(
     id="etcd-disaster",
-    title=localized("Restoring etcd from a snapshot", "스냅샷으로 etcd 되살리기"),
+    title=localized("Restoring etcd from a snapshot"),
     text=localized(
         "Two of the three members lose their disks, so the majority is gone for good. We start a new cluster from a "
         "snapshot.",
-        "세 멤버 중 둘의 디스크를 잃으면 과반은 돌아오지 않습니다. 스냅샷으로 새 클러스터를 시작합니다.",
     ),
     steps=(
         Do("run two Pods", lambda run: run.actions.apply([manifests.deployment("steady", replicas=2)])),
@@ -43,9 +42,7 @@ SCENE = Scene(
             f"scp {FILE} cp-3:/var/backups/", etcd_shell.hosts(run)[0])),
         Wait("it is on all disks", lambda run: etcd_shell.finished(run) and all(
             run.kernel.hosts[host].disk.exists(FILE) for host in etcd_shell.hosts(run)), MINUTE),
-        say("An etcd snapshot is saved and copied to the other two hosts.",
-            "etcd 스냅샷을 저장하고 다른 두 호스트에 복사합니다.",
-            focus.picture("snapshots", _files)),
+        say("An etcd snapshot is saved and copied to the other two hosts.", focus.picture("snapshots", _files)),
         Do("write something after the snapshot", lambda run: api.send(
             run, "late", "POST", ALL, manifests.config_map("late", color="red"))),
         Wait("it is written", lambda run: api.code(run, "late") == 201),
@@ -55,12 +52,10 @@ SCENE = Scene(
         Wait("the write fails", lambda run: api.code(run, "lost") >= 500, 2 * MINUTE),
         Expect("there is no leader", lambda run: state.etcd_leader(run) is None),
         say("Two members lose their data. One out of three is not a majority, so there is no leader and writes fail.",
-            "두 멤버가 데이터를 잃습니다. 셋 중 하나는 과반이 아니므로 리더가 없고 쓰기가 실패합니다.",
             focus.picture("copies", f"key:{CONFIGMAPS.key('default', 'never')}")),
         *etcd_shell.restore_cluster(FILE, "after-the-disaster"),
         Wait("all members run, and one leads", etcd_shell.has_formed, MINUTE),
         say("All three members are restored from the same snapshot. They form a new cluster and elect a leader.",
-            "세 멤버를 같은 스냅샷으로 복원합니다. 새 클러스터가 되어 리더를 선출합니다.",
             focus.picture("copies", SAVED)),
         Wait("a write succeeds", lambda run: api.create_config_map(run, "try"), 3 * MINUTE),
         Expect("what was written after the snapshot is lost",
@@ -68,7 +63,6 @@ SCENE = Scene(
         Expect("the Pods kept running", lambda run: len(state.pods(run, "steady")) == 2),
         say("Everything written after the snapshot is lost. The revision jumps ahead so that clients drop their "
             "caches.",
-            "스냅샷 뒤에 쓴 것은 유실됩니다. 클라이언트가 옛 캐시를 버리도록 리비전을 크게 올립니다.",
             focus.picture("revisions", SAVED, f"key:{CONFIGMAPS.key('default', 'late')}", whole=True)),
         Do("scale", lambda run: run.actions.apply([manifests.deployment("steady", replicas=4)])),
         Wait("four are Ready", lambda run: len(state.ready_pods(run, "steady")) == 4, 3 * MINUTE),
@@ -76,7 +70,6 @@ SCENE = Scene(
              lambda run: dig(state.deployment(run, "steady"), "status", "readyReplicas") == 4),
         Expect("revisions continue a billion after the snapshot's", _bumped),
         say("The cluster is working again: the Deployment scales to four ready Pods.",
-            "클러스터가 다시 동작합니다. Deployment가 Pod 네 개로 늘어납니다.",
             focus.applications(focus.object_(DEPLOYMENTS, "steady"), focus.pods("steady"))),
     ),
     config=_config,

@@ -63,11 +63,10 @@ def _write(note: str) -> tuple[Step, ...]:
 
 SCENE = Scene(
     id="etcd-full",
-    title=localized("When etcd is full", "etcd가 가득 차면"),
+    title=localized("When etcd is full"),
     text=localized(
         "When its database reaches the quota, etcd rejects writes until we compact it, defragment it and clear the "
         "alarm.",
-        "파일이 한도에 닿으면 etcd가 쓰기를 거부합니다. 압축하고, 조각 모음을 하고, 알람을 꺼야 합니다.",
     ),
     config=_config,
     steps=(
@@ -79,7 +78,6 @@ SCENE = Scene(
         Expect("because the quota is exceeded", lambda run: _is_refused(run, "change")),
         *_types("alarms", "alarm list", "ask for alarms"),
         say("Old versions of a large object pile up until the database reaches its quota. etcd raises an alarm.",
-            "큰 오브젝트의 이전 버전이 파일을 한도까지 채우자 etcd가 알람을 켭니다.",
             SIZES),
         Expect("there is one", lambda run: NOSPACE in output(run, "alarms")),
         *_write("small"),
@@ -87,7 +85,6 @@ SCENE = Scene(
         Do("read", lambda run: api.send(run, "read", "GET", ONE)),
         Wait("it is answered", lambda run: api.code(run, "read") == 200),
         say("While the alarm is active, even a small write is rejected. Reads still work.",
-            "알람이 켜져 있으면 작은 쓰기도 거부됩니다. 읽기는 됩니다.",
             focus.picture("etcd-calls", focus.object_(CONFIGMAPS, "large"), f"key:{SMALL}")),
         *_types("compact", "compaction REVISION --physical", "compact"),
         *_types("early", "alarm disarm", "disarm the alarm"),
@@ -95,9 +92,7 @@ SCENE = Scene(
         Wait("it is refused again", lambda run: _is_refused(run, "change"), MINUTE),
         *_types("back", "alarm list", "ask for alarms"),
         Expect("it is back", lambda run: NOSPACE in output(run, "back")),
-        say("Compaction frees space inside the files but does not shrink them, so the alarm comes back.",
-            "압축하면 빈 공간이 생기지만 파일 크기는 그대로입니다. 그래서 알람을 꺼도 다시 켜집니다.",
-            SIZES),
+        say("Compaction frees space inside the files but does not shrink them, so the alarm comes back.", SIZES),
         *_types("defrag", "defrag --cluster", "defragment"),
         *_types("disarm", "alarm disarm", "disarm the alarm"),
         Do("change it once more", _change),
@@ -106,7 +101,6 @@ SCENE = Scene(
         Expect("there is none", lambda run: NOSPACE not in output(run, "none")),
         Do("leave", lambda run: terminal.close(run, *COMMANDS)),
         say("After defragmentation, the files are well below the quota and writes succeed again.",
-            "조각 모음을 하면 파일이 한도보다 훨씬 작아지고, 다시 쓸 수 있습니다.",
             focus.together(SIZES, focus.picture("etcd-calls", focus.object_(CONFIGMAPS, "large")))),
     ),
 )

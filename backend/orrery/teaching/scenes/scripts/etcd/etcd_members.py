@@ -75,10 +75,9 @@ def _config() -> ClusterConfig:
 
 SCENE = Scene(
     id="etcd-members",
-    title=localized("Replacing an etcd member", "실행 중인 etcd의 멤버 바꾸기"),
+    title=localized("Replacing an etcd member"),
     text=localized(
         "We remove a member and add a new one, which must catch up before it can vote. Writes continue throughout.",
-        "멤버 하나를 빼고 새 멤버를 넣습니다. 새 멤버는 먼저 로그를 따라잡고 투표권을 얻습니다. 쓰기는 계속됩니다.",
     ),
     config=_config,
     steps=(
@@ -89,7 +88,6 @@ SCENE = Scene(
         Wait("a write succeeds", lambda run: api.create_config_map(run, "without-it"), MINUTE),
         Expect("the leader is still the same", lambda run: state.etcd_leader(run) == run.notes["leader"]),
         say("One member is removed via the log. Writes continue but now need both remaining members.",
-            "로그를 통해 멤버 하나를 제거합니다. 쓰기는 계속되지만 이제 둘 다 있어야 합니다.",
             leader_losses.ENTRIES),
         Do("clear its disk", lambda run: _type(
             run, "clear", f"systemctl stop etcd; rm -rf {etcd_shell.DATA}", there=True)),
@@ -102,18 +100,15 @@ SCENE = Scene(
         Wait("it has caught up", _has_caught_up, MINUTE),
         Wait("the terminal is free", etcd_shell.finished, 20 * SECOND),
         say("A new member joins as a learner. It receives the log but does not count towards the majority.",
-            "새 멤버가 러너로 참여합니다. 러너는 로그를 받지만 과반 계산에는 들어가지 않습니다.",
             focus.raft(focus.part("entries"), focus.noted_component("goes"))),
         Wait("it votes", _promoted, MINUTE),
         Expect("there are three voters", lambda run: len(_conf(run).voters) == 3),
         say("The learner catches up and is promoted to follower. There are three voting members again.",
-            "로그를 따라잡은 러너를 팔로워로 승격합니다. 다시 세 멤버가 투표권을 가집니다.",
             focus.raft(focus.part("entries"), focus.noted_component("goes"))),
         Do("crash the leader", lambda run: run.actions.fault("crash-process", component=run.notes["leader"])),
         Wait("another leads", lambda run: state.etcd_leader(run) not in (None, run.notes["leader"]), 20 * SECOND),
         Wait("a write succeeds", lambda run: api.create_config_map(run, "with-it"), MINUTE),
         say("The leader crashes. Thanks to the new member, there are enough votes to elect a successor.",
-            "리더가 죽습니다. 새 멤버의 표로 과반이 되어 다음 리더가 선출됩니다.",
             leader_losses.VOTES),
         Do("restart it", lambda run: run.actions.fault("restart-process", component=run.notes["leader"])),
     ),

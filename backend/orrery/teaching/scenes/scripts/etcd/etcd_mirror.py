@@ -50,11 +50,10 @@ def _config() -> ClusterConfig:
 
 SCENE = Scene(
     id="etcd-mirror",
-    title=localized("Mirroring to another cluster", "다른 클러스터로 미러링"),
+    title=localized("Mirroring to another cluster"),
     text=localized(
         "We copy all keys to a second etcd cluster, then keep copying changes as they happen. The mirror always lags "
         "slightly behind.",
-        "모든 키를 다른 etcd에 복사하고 변경을 따라 씁니다. 미러는 늘 조금 늦습니다.",
     ),
     steps=(
         Do("create a ConfigMap", lambda run: run.actions.apply([manifests.config_map("settings", color="red")])),
@@ -65,27 +64,21 @@ SCENE = Scene(
             run, "mirror", "etcdctl make-mirror https://standby-1:2379", host="cp-1")),
         Wait("it is there", lambda run: _color_there(run, b"red"), MINUTE),
         Wait("and everything else", lambda run: _count(run, STANDBY) == _count(run, "cp-1/etcd"), MINUTE),
-        say("etcdctl make-mirror copies all keys to a second etcd cluster. Both now store the value red.",
-            "etcdctl make-mirror가 모든 키를 다른 etcd에 복사합니다. 양쪽 모두 red입니다.",
-            BOTH),
+        say("etcdctl make-mirror copies all keys to a second etcd cluster. Both now store the value red.", BOTH),
         Do("make it far", lambda run: run.actions.fault(
             "slow-link", a="cp-1", b="standby-1", extra_ns=100 * MILLISECOND)),
         Do("change it", lambda run: run.actions.apply([manifests.config_map("settings", color="blue")])),
         Wait("the copy lags behind", _behind),
         say("The mirror is always a little behind. If the original failed now, the change to blue would be lost.",
-            "미러는 늘 조금 늦습니다. 지금 원본을 잃으면 blue로 바꾼 것도 잃습니다.",
             BOTH),
         Wait("the copy has it", lambda run: _color_there(run, b"blue")),
         Expect("the copy has its own revisions", lambda run: (
             _there(run).mod_revision != _there(run, "cp-1/etcd").mod_revision)),  # type: ignore[union-attr]
         say("The mirror catches up. Key versions match, but revision numbers differ.",
-            "미러가 따라잡습니다. 버전은 같지만 리비전 번호는 따로 셉니다.",
             focus.picture("revisions", COPIED, focus.part("standby"))),
         Do("delete it", lambda run: run.actions.delete(CONFIGMAPS.plural, "default", "settings")),
         Wait("it is gone there as well", lambda run: _there(run) is None),
-        say("Deletions are copied too, so a mirror is no substitute for a backup.",
-            "삭제도 그대로 복사됩니다. 그래서 미러는 백업을 대신하지 못합니다.",
-            BOTH),
+        say("Deletions are copied too, so a mirror is no substitute for a backup.", BOTH),
         Do("ask the copy", lambda run: terminal.type_line(
             run, "asked", "etcdctl --endpoints https://standby-1:2379 get /registry/minions/ --prefix --keys-only",
             host="cp-1")),

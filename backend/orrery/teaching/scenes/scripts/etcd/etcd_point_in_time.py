@@ -61,11 +61,10 @@ def _has_new_pods(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="etcd-point-in-time",
-    title=localized("Restoring to just before a mistake", "실수하기 직전으로 돌아가기"),
+    title=localized("Restoring to just before a mistake"),
     text=localized(
         "We take a snapshot, create an object and then delete the object by mistake. We use the archived changes to "
         "return to the moment before the deletion.",
-        "스냅샷을 저장한 뒤에 만든 것을 실수로 지웁니다. 기록한 변경으로 지우기 직전을 되살립니다.",
     ),
     steps=(
         Do("begin to archive", lambda run: terminal.type_line(
@@ -79,7 +78,6 @@ SCENE = Scene(
         Do("note it", _note_revision),
         Wait("the archive is up to date", _up_to_date),
         say("The shop Deployment is created after the snapshot, so its only backup is in the change archive.",
-            "Deployment shop은 스냅샷 뒤에 만들어져 변경 기록에만 있습니다.",
             focus.picture("revisions", BACKUP, SHOP)),
         Do("delete it", lambda run: run.actions.delete(DEPLOYMENTS.plural, "default", "shop")),
         Wait("its Pods are gone", lambda run: not state.pods(run, "shop"), 2 * MINUTE),
@@ -89,18 +87,15 @@ SCENE = Scene(
         Do("stop archiving", lambda run: terminal.interrupt(run, "backup")),
         Wait("it has stopped", lambda run: finished(run, "backup")),
         say("Someone deletes the Deployment by mistake. The archive records that too.",
-            "누군가 Deployment를 실수로 삭제합니다. 이것도 변경 기록에 남습니다.",
             focus.picture("revisions", BACKUP, SHOP)),
         Do("build it", _build),
         Wait("it is built, and on all disks", lambda run: _built(run) and etcd_shell.finished(run), MINUTE),
         say("The snapshot and the archive are merged into a new snapshot that ends just before the mistake.",
-            "스냅샷과 변경 기록으로, 실수 직전에서 끝나는 새 스냅샷을 만듭니다.",
             focus.picture("revisions", BACKUP, BUILT, SHOP)),
         Do("note the time", lambda run: run.notes.update(restored_ns=run.kernel.now_ns)),
         *etcd_shell.restore_cluster(FILE, "before-the-mistake"),
         Wait("all members run, and one leads", etcd_shell.has_formed, MINUTE),
         say("etcd is restored from the new snapshot. All later revisions are discarded, including the deletion.",
-            "그 스냅샷으로 etcd를 복원합니다. 이후의 리비전이 사라지면서 삭제도 취소됩니다.",
             focus.picture("revisions", BUILT, SHOP)),
         Wait("the Deployment is back, and has new Pods", _has_new_pods, 5 * MINUTE),
         Wait("the Deployment has counted them",
@@ -109,7 +104,6 @@ SCENE = Scene(
         Expect("the later changes are gone", lambda run: state.stored(run, CONFIGMAPS, "bad") is None),
         Do("leave", lambda run: terminal.close(run, "backup")),
         say("The Deployment is back. New Pods replace the two that were stopped.",
-            "Deployment가 돌아와, 종료된 Pod 두 개를 새 Pod로 교체합니다.",
             focus.applications(focus.object_(DEPLOYMENTS, "shop"), focus.pods("shop"))),
     ),
     config=_config,

@@ -71,11 +71,10 @@ def _keys(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="etcd-store",
-    title=localized("A look inside etcd", "etcd 안 들여다보기"),
+    title=localized("A look inside etcd"),
     text=localized(
         "Each object is stored under one key. The leader adds each write to the log. Once a majority has saved the "
         "write to disk, every member applies it.",
-        "오브젝트 하나가 키 하나입니다. 리더가 로그에 적고, 과반이 받으면 모든 멤버가 같은 순서로 적용합니다.",
     ),
     steps=(
         START,
@@ -83,10 +82,8 @@ SCENE = Scene(
         Wait("201 Created", lambda run: api.code(run, "made") == 201),
         Wait("all members have applied it", lambda run: _everywhere(run, 1)),
         say("Each object has one key in etcd. The key is a path made up of the kind, namespace and name.",
-            "오브젝트 하나가 etcd의 키 하나입니다. 키는 종류, 네임스페이스, 이름으로 된 경로입니다.",
             focus.picture("keys", SETTINGS)),
         say("The leader sends each write to the followers. Every member stores it at the same position in its log.",
-            "리더가 쓰기를 팔로워에게 복제합니다. 모든 멤버의 로그에서 같은 자리에 기록됩니다.",
             focus.picture("copies", SETTINGS, whole=True)),
         Expect("the leader gave it to the others", _from_the_leader),
         Expect("it has one place in all logs", _same_place),
@@ -100,13 +97,11 @@ SCENE = Scene(
         Wait("the past", lambda run: api.code(run, "past") == 200),
         Expect("it was red then", lambda run: _past_color(run) == "red"),
         say("An update adds a new version of the key. You can still read the old one by specifying its revision.",
-            "수정하면 키에 새 버전이 생깁니다. 이전 버전도 그 리비전으로 읽을 수 있습니다.",
             focus.picture("revisions", SETTINGS)),
         Do("run a Pod", lambda run: run.actions.apply([manifests.pod("resident")])),
         Wait("it is Ready", lambda run: state.ready_pods(run, "resident")),
         Expect("the keys are Kubernetes' own", _keys),
         say("Pods and Nodes have keys too. For historical reasons, Nodes are stored under /registry/minions.",
-            "Pod와 노드도 키입니다. 노드는 옛 이름인 minions 아래에 저장됩니다.",
             focus.picture("keys", focus.object_(NODES, "worker-1"), focus.pod("resident"))),
     ),
 )

@@ -42,34 +42,28 @@ LEASES = focus.picture("etcd-leases", _keys, whole=True)
 
 SCENE = Scene(
     id="lease-expiry",
-    title=localized("When a lease expires, so does its key", "리스가 끝나면 키도 사라진다"),
+    title=localized("When a lease expires, so does its key"),
     text=localized(
         "Each API server stores its address in etcd with a 15-second lease. If the server crashes, the lease expires "
         "and etcd deletes the key.",
-        "API 서버는 자기 주소를 15초 리스로 etcd에 저장합니다. 서버가 죽으면 리스가 만료되어 etcd가 키를 삭제합니다.",
     ),
     steps=(
         Wait("all API servers serve the Service kubernetes",
              lambda run: len(_addresses(run)) == len(state.components(run, "kube-apiserver")), MINUTE),
         START,
         Wait("all have renewed their leases three times", _renewed, MINUTE),
-        say("Each API server stores its address in etcd with a 15-second lease, which it keeps renewing.",
-            "각 API 서버는 자기 주소를 15초 리스로 etcd에 저장하고, 만료되기 전에 갱신합니다.",
-            LEASES),
+        say("Each API server stores its address in etcd with a 15-second lease, which it keeps renewing.", LEASES),
         Do("crash an API server", _crash),
         Wait("etcd deletes its key", _key_gone, MINUTE),
         Expect("not at once", lambda run: run.kernel.now_ns - run.notes["at_ns"] >= 5 * SECOND),
         Expect("with the lease", lambda run: trace.events(run, LeaseChanged, change="revoked")),
         Expect("though no client asked for it", lambda run: not trace.events(
             run, MessageSent, protocol="etcd", kind="LeaseRevoke", part="request")),
-        say("One server crashes and stops renewing its lease. The lease expires, and etcd deletes the key.",
-            "중단된 서버는 리스를 갱신하지 못합니다. 리스가 만료되면 etcd가 키를 삭제합니다.",
-            LEASES),
+        say("One server crashes and stops renewing its lease. The lease expires, and etcd deletes the key.", LEASES),
         Wait("the others have taken it out", lambda run: run.notes["ip"] not in _addresses(run), MINUTE),
         Expect("the others are still there",
                lambda run: len(_addresses(run)) == len(state.components(run, "kube-apiserver")) - 1),
         say("These keys supply the endpoints of the \"kubernetes\" Service. Only the two live servers remain.",
-            "kubernetes Service는 이 키들을 따릅니다. 엔드포인트에는 살아 있는 두 서버만 남습니다.",
             focus.picture("keys", _keys, focus.object_(ENDPOINTSLICES, "kubernetes"), "field:addresses")),
         Do("restart it", lambda run: run.actions.fault("restart-process", component=run.notes["server"])),
         Wait("it is back", lambda run: run.notes["ip"] in _addresses(run), MINUTE, aside=True),

@@ -3,7 +3,7 @@
 from orrery.cluster.pki import DIRECTORY, ETCD_CA
 from orrery.etcd.events import EtcdHandshake
 from orrery.etcd.server.tls import UNKNOWN_AUTHORITY
-from orrery.kernel import localized
+from orrery.kernel import localized, localized_as
 from orrery.machinery.pki.handshake import NO_CERTIFICATE
 from orrery.teaching.scenes import focus, judged, state, terminal, trace
 from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Show, Wait, say
@@ -50,11 +50,10 @@ def _peers(run: SceneRun) -> list[EtcdHandshake]:
 
 SCENE = Scene(
     id="mutual-tls",
-    title=localized("Mutual TLS", "서로 인증하는 TLS"),
+    title=localized_as("title of a scene", "Mutual TLS"),
     text=localized(
         "etcd has its own certificate authority (CA). Every client and every member must present a certificate signed "
         "by that CA.",
-        "etcd는 자기 인증 기관이 서명한 인증서만 받습니다. 클라이언트도 멤버도 마찬가지입니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, EtcdHandshake)),
@@ -63,22 +62,18 @@ SCENE = Scene(
         _answered("right"),
         Expect("it is healthy", lambda run: "is healthy" in output(run, "right")),
         say("etcd accepts a client whose certificate is signed by etcd's own certificate authority (CA).",
-            "etcd는 자기 인증 기관이 서명한 인증서를 제시하는 클라이언트를 받아들입니다.",
             _handshake(role="client", common_name="kube-etcd-healthcheck-client")),
         _type("wrong"),
         _answered("wrong"),
         Expect("it is refused", lambda run: "unknown certificate authority" in output(run, "wrong")),
         Expect("because of the authority", lambda run: _refusals(run)[-1] == UNKNOWN_AUTHORITY),
         say("A certificate signed by the Kubernetes CA is rejected, because etcd does not trust that CA.",
-            "쿠버네티스의 인증 기관이 서명한 인증서는 거부됩니다. etcd가 신뢰하지 않는 기관입니다.",
             _handshake(refused=UNKNOWN_AUTHORITY)),
         _type("none"),
         _answered("none"),
         Expect("it is refused, too", lambda run: "certificate required" in output(run, "none")),
         Expect("because it has no certificate", lambda run: _refusals(run)[-1] == NO_CERTIFICATE),
-        say("A client without a certificate is also rejected.",
-            "인증서가 없는 클라이언트도 거부됩니다.",
-            _handshake(refused=NO_CERTIFICATE)),
+        say("A client without a certificate is also rejected.", _handshake(refused=NO_CERTIFICATE)),
         Do("restart a member", _restart),
         Wait("it has checked a peer's certificate", _peers),
         Expect("the certificate is from etcd's authority", lambda run: all(
@@ -86,7 +81,6 @@ SCENE = Scene(
         Expect("and has the member's name", lambda run: all(
             event.common_name == event.peer.partition("/")[0] for event in _peers(run))),
         say("etcd members verify each other in the same way. Each certificate contains the member's name.",
-            "etcd 멤버끼리도 같은 방식으로 확인합니다. 인증서마다 멤버의 이름이 적혀 있습니다.",
             _handshake(role="peer")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),

@@ -38,11 +38,10 @@ def _is_sealed(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="sealed-secret",
-    title=localized("Encrypting Secrets in etcd", "etcd의 Secret 암호화"),
+    title=localized("Encrypting Secrets in etcd"),
     text=localized(
         "Base64 is not encryption. If the API servers encrypt Secrets, no one can read the Secrets directly from etcd "
         "or its backups.",
-        "base64는 암호화가 아닙니다. API 서버가 암호화해 저장하면 etcd나 백업에서 Secret을 읽을 수 없습니다.",
     ),
     config=_config,
     steps=(
@@ -53,20 +52,17 @@ SCENE = Scene(
         Wait("both are stored", lambda run: all(
             state.stored(run, resource, name) for resource, name in ((SECRETS, "db"), (CONFIGMAPS, "settings")))),
         say("This API server is configured to encrypt Secrets before storing them. ConfigMaps stay in plain text.",
-            "이 API 서버는 Secret을 암호화해 저장하도록 설정되어 있습니다. ConfigMap은 평문으로 저장합니다.",
             focus.picture("key-path", SETTINGS, DB)),
         _type("clear", f"etcdctl get {CONFIGMAPS.key('default', 'settings')}"),
         _type("sealed", f"etcdctl get {SECRETS.key('default', 'db')}"),
         _done("clear", "sealed"),
         say("Anyone reading etcd directly can see the password in the ConfigMap, but not the one in the Secret.",
-            "etcd를 직접 읽으면 ConfigMap의 비밀번호는 보이지만 Secret은 암호문만 보입니다.",
             focus.picture("keys", SETTINGS, DB)),
         Expect("the ConfigMap is not encrypted", lambda run: PASSWORD in output(run, "clear")),
         Expect("the Secret is encrypted", _is_sealed),
         _type("opened", "kubectl get secret db -o jsonpath='{.data.password}' | base64 -d"),
         _done("opened"),
         say("When an authorized user requests the Secret, the API server decrypts it.",
-            "권한이 있는 사용자가 요청하면 API 서버가 Secret을 복호화해서 줍니다.",
             focus.together(focus.picture("key-path", DB), focus.output("opened", PASSWORD))),
         Expect("the API server returns the original value", lambda run: PASSWORD in output(run, "opened")),
         Do("close the terminals", lambda run: terminal.close(

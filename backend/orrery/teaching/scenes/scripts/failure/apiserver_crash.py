@@ -50,11 +50,8 @@ def _by_another(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="apiserver-crash",
-    title=localized("When an API server crashes", "API 서버가 죽으면"),
-    text=localized(
-        "API servers are stateless. When one crashes, the load balancer sends requests to the others.",
-        "API 서버는 상태를 갖지 않습니다. 하나가 죽으면 로드 밸런서가 요청을 다른 서버로 보냅니다.",
-    ),
+    title=localized("When an API server crashes"),
+    text=localized("API servers are stateless. When one crashes, the load balancer sends requests to the others."),
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAudited)),
         START,
@@ -64,21 +61,15 @@ SCENE = Scene(
         Do("look at the clock", lambda run: run.notes.update(at_ns=run.kernel.now_ns)),
         Wait("the answers have arrived", lambda run: run.kernel.now_ns > run.notes["at_ns"] + SECOND // 10),
         Expect("more than one server answered", lambda run: len(_servers(run)) >= 2),
-        say("The load balancer spreads connections across the API servers.",
-            "로드 밸런서가 연결을 여러 API 서버에 나눕니다.",
-            SERVERS),
+        say("The load balancer spreads connections across the API servers.", SERVERS),
         Do("write through one of them", lambda run: api.send(
             run, "made", "POST", ALL, manifests.config_map("ledger", balance="100"))),
         Wait("201 Created", lambda run: api.code(run, "made") == 201),
-        say("One of the servers stores a ConfigMap named ledger in etcd.",
-            "그중 한 서버가 ConfigMap ledger를 etcd에 저장합니다.",
-            SERVERS),
+        say("One of the servers stores a ConfigMap named ledger in etcd.", SERVERS),
         Do("crash it", _crash),
         Do("ask for what it stored", lambda run: api.send(run, "again", "GET", ONE)),
         Wait("another server answers", _ask_again, 30 * SECOND),
-        say("That server crashes. Another one returns the same data, because the data is in etcd.",
-            "그 서버가 중단됩니다. 데이터는 etcd에 있으므로 다른 서버가 같은 데이터로 응답합니다.",
-            SERVERS),
+        say("That server crashes. Another one returns the same data, because the data is in etcd.", SERVERS),
         Expect("it was another", _by_another),
         Expect("the data is the same", lambda run: api.answer(run, "again").body["data"] == {"balance": "100"}),
         Wait("the load balancer has taken it out", _is_out, 20 * SECOND),
@@ -86,7 +77,6 @@ SCENE = Scene(
             run, "spent", "PATCH", ONE, {"data": {"balance": "90"}}, content_type=api.MERGE_PATCH)),
         Wait("writes go on", lambda run: api.code(run, "spent") == 200),
         say("After three failed health checks, the load balancer takes the server out of rotation. Writes continue.",
-            "헬스 체크가 세 번 실패하면 로드 밸런서가 그 서버를 제외합니다. 쓰기는 계속됩니다.",
             SERVERS),
         Do("restart it", lambda run: run.actions.fault("restart-process", component=run.notes["server"])),
         Wait("it is back", lambda run: trace.events(

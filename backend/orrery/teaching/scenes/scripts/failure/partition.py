@@ -80,11 +80,10 @@ def _same_everywhere(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="partition",
-    title=localized("When the network splits", "네트워크가 분할되면"),
+    title=localized("When the network splits"),
     text=localized(
         "A leader that is cut off from the majority steps down, and the other members elect a new one. When the "
         "network recovers, the isolated member catches up.",
-        "소수 쪽에 갇힌 리더는 물러나고, 과반 쪽이 새 리더를 선출합니다. 다시 연결되면 소수 쪽이 따라잡습니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, RaftStateChanged, EtcdApplied)),
@@ -94,18 +93,15 @@ SCENE = Scene(
         Do("split the network", _split),
         Wait("heartbeats are lost", lambda run: run.kernel.now_ns - run.step_ns >= UNNOTICED_NS),
         say("A network partition isolates the leader. It still acts as leader but cannot reach a majority.",
-            "네트워크 분할로 리더가 고립됩니다. 아직 리더이지만 과반과 통신하지 못합니다.",
             leader_losses.VOTES),
         Wait("the old leader steps down", _stepped_down, 10 * SECOND),
         Wait("the majority has a leader of a higher term", _another_leads, 10 * SECOND),
         say("The old leader steps down. The other two members elect a new leader in a higher term.",
-            "이전 리더는 물러납니다. 나머지 둘은 투표로 더 높은 임기의 새 리더를 선출합니다.",
             leader_losses.VOTES),
         Wait("a write succeeds on the majority's side", _write, 2 * MINUTE),
         Wait("more entries follow", lambda run: _behind(run) >= FAR_BEHIND, MINUTE),
         Expect("the cut-off member does not have it", lambda run: not _has_it(run)),
         say("The majority keeps accepting writes, while the isolated member's log falls behind.",
-            "과반 쪽은 쓰기를 받습니다. 고립된 멤버의 로그는 뒤처집니다.",
             leader_losses.ENTRIES),
         Do("heal", _heal),
         Wait("the cut-off member has caught up", _has_it, MINUTE),
@@ -114,7 +110,6 @@ SCENE = Scene(
         Expect("never two leaders in one term", _one_leader_a_term),
         Expect("all members applied the same", _same_everywhere),
         say("The partition heals. The old leader follows the new one, and all logs match again.",
-            "네트워크가 복구됩니다. 이전 리더가 새 리더를 따르고, 모든 로그가 다시 같아집니다.",
             focus.raft(focus.part("entries"), focus.noted_component("leader"))),
     ),
 )

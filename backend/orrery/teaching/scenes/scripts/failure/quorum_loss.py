@@ -33,11 +33,10 @@ def _crash_leader(run: SceneRun) -> None:
 
 SCENE = Scene(
     id="quorum-loss",
-    title=localized("When quorum is lost", "쿼럼을 잃으면"),
+    title=localized("When quorum is lost"),
     text=localized(
         "Writes still succeed when one of three members fails. When two fail, there is no majority and writes stop, "
         "but existing Pods keep running.",
-        "세 멤버 중 하나를 잃으면 쓰기가 되지만, 둘을 잃으면 과반이 없어 멈춥니다. 기존 Pod는 계속 실행됩니다.",
     ),
     steps=(
         Do("run two Pods", lambda run: run.actions.apply([manifests.deployment("steady", replicas=2)])),
@@ -45,16 +44,13 @@ SCENE = Scene(
         START,
         Do("crash a follower", _crash_one),
         Wait("a write succeeds", _make, 30 * SECOND),
-        say("A follower crashes. Two out of three is still a majority, so writes succeed.",
-            "팔로워 하나가 죽습니다. 셋 중 둘은 아직 과반이므로 쓰기가 됩니다.",
-            leader_losses.ENTRIES),
+        say("A follower crashes. Two out of three is still a majority, so writes succeed.", leader_losses.ENTRIES),
         Do("crash the leader", _crash_leader),
         Do("write", lambda run: api.send(
             run, "lost", "PATCH", ONE, {"data": {"votes": "1"}}, content_type=api.MERGE_PATCH)),
         Wait("the write fails", lambda run: api.code(run, "lost") >= 500, 2 * MINUTE),
         Expect("there is no leader", lambda run: state.etcd_leader(run) is None),
         say("The leader crashes too. The last member cannot win an election alone, so writes fail.",
-            "리더도 죽습니다. 셋 중 하나로는 리더를 선출하지 못해 쓰기가 실패합니다.",
             leader_losses.VOTES),
         Expect("the Pods keep running", lambda run: all(
             container["state"].get("running") for pod in state.pods(run, "steady")
@@ -62,14 +58,12 @@ SCENE = Scene(
         Expect("nothing was written",
                lambda run: dig(state.stored(run, CONFIGMAPS, "vote"), "data", "votes") == "2"),
         say("etcd has no quorum, but the Pods on the workers keep running.",
-            "etcd는 쿼럼을 잃었지만, 워커의 Pod는 계속 실행됩니다.",
             focus.overview(focus.all_of("etcd"), focus.pods("steady"))),
         Do("restart both", leader_losses.restart_members),
         Wait("there is a leader", state.etcd_leader, MINUTE),
         Wait("the write succeeds now", lambda run: _try(run), 2 * MINUTE),
         Wait("the Pods are Ready", lambda run: len(state.ready_pods(run, "steady")) == 2, 2 * MINUTE),
         say("Both members come back with their logs intact. A leader is elected, and writes succeed again.",
-            "두 멤버가 로그를 가지고 돌아옵니다. 다시 리더가 선출되고 쓰기가 됩니다.",
             leader_losses.ENTRIES),
     ),
 )

@@ -44,23 +44,18 @@ def _stands_by(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="scheduler-failover",
-    title=localized("When the active scheduler crashes", "스케줄러 리더가 죽으면"),
+    title=localized("When the active scheduler crashes"),
     text=localized(
         "There are three schedulers, but only the one holding the Lease is active. When it crashes, another takes "
         "over after about 15 seconds.",
-        "스케줄러는 셋이지만 Lease를 가진 하나만 일합니다. 그 스케줄러가 죽으면 15초쯤 뒤 다른 스케줄러가 "
-        "넘겨받습니다.",
     ),
     steps=(
         Expect("the lease names its holder", lambda run: state.leader_of(run, NAME) == f"{_holder(run)}/{NAME}"),
-        say("Only one of the three schedulers is active: the one that keeps renewing the Lease.",
-            "스케줄러 셋 중 Lease를 계속 갱신하는 하나만 일합니다.",
-            SCHEDULERS),
+        say("Only one of the three schedulers is active: the one that keeps renewing the Lease.", SCHEDULERS),
         Do("crash the leader; make a Pod", _crash),
         Wait("the Pod is stored", lambda run: state.pods(run, "patient-pod"), 30 * SECOND),
         Wait("half of the lease is over", lambda run: run.kernel.now_ns > run.notes["at_ns"] + 7 * SECOND),
         say("The leader crashes. No other scheduler can take over until the Lease expires, so a new Pod has to wait.",
-            "리더가 중단됩니다. Lease가 만료될 때까지 아무도 넘겨받을 수 없어 새 Pod가 기다립니다.",
             SCHEDULERS),
         Expect("it has no node", lambda run: not state.node_of(state.pods(run, "patient-pod")[0])),
         Wait("another scheduler leads", lambda run: state.leader_of(run, NAME) not in ("", run.notes["leader"]),
@@ -71,7 +66,6 @@ SCENE = Scene(
         Expect("one new leader, not two", lambda run: len(
             trace.events(run, LeadershipChanged, lease=f"kube-system/{NAME}", leads=True)) == 1),
         say("Another scheduler acquires the Lease and binds the Pod to a node.",
-            "다른 스케줄러가 Lease를 넘겨받아 Pod를 노드에 바인딩합니다.",
             focus.picture("replicas", f"role:{NAME}", focus.pods("patient-pod"))),
         Do("restart the old leader", _restart),
         Wait("it stands by", _stands_by),

@@ -33,11 +33,10 @@ def _phase(run: SceneRun) -> str:
 
 SCENE = Scene(
     id="slow-link",
-    title=localized("Slow links and eventual consistency", "느린 링크와 최종 일관성"),
+    title=localized("Slow links and eventual consistency"),
     text=localized(
         "When a link is slow, the desired, actual and reported states differ for a while, but they eventually "
         "converge.",
-        "링크가 느리면 원하는 상태, 실제 상태, 보고된 상태가 잠시 어긋납니다. 결국에는 같아집니다.",
     ),
     steps=(
         START,
@@ -45,20 +44,14 @@ SCENE = Scene(
         Do("apply a Pod for that worker", _apply),
         Wait("it is stored", lambda run: state.stored(run, PODS, "distant")),
         Expect("nothing runs yet", lambda run: not _runs(run) and _phase(run) == "Pending"),
-        say("A Pod is assigned to a node on a slow link. The node does not know about it yet.",
-            "링크가 느린 노드에 배정된 Pod가 저장됩니다. 노드는 아직 이를 모릅니다.",
-            STATES),
+        say("A Pod is assigned to a node on a slow link. The node does not know about it yet.", STATES),
         Wait("its container runs", _runs, MINUTE),
         Expect("the reported state lags behind the real one", lambda run: _phase(run) == "Pending"),
-        say("The container is already running, but the status update has not reached the API server yet.",
-            "컨테이너는 이미 실행 중이지만 상태 보고가 늦어, API 서버는 아직 모릅니다.",
-            STATES),
+        say("The container is already running, but the status update has not reached the API server yet.", STATES),
         Wait("the API server has the current state", lambda run: state.ready_pods(run, "distant"), MINUTE),
         Do("heal the link", lambda run: run.actions.fault("heal-link", a="lb", b=run.notes["node"])),
         Expect("the node never became NotReady",
                lambda run: state.node_readiness(run, run.notes["node"]) == "True"),
-        say("The status update arrives. The desired, actual and reported states finally match.",
-            "상태 보고가 도착합니다. 원하는 상태, 실제 상태, 보고된 상태가 결국 같아집니다.",
-            STATES),
+        say("The status update arrives. The desired, actual and reported states finally match.", STATES),
     ),
 )

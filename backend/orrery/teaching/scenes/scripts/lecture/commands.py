@@ -85,27 +85,23 @@ def _stop(run: SceneRun) -> None:
 
 SCENE = Scene(
     id="commands",
-    title=localized("Commands for inspecting a cluster", "클러스터를 살펴보는 명령어"),
+    title=localized("Commands for inspecting a cluster"),
     text=localized(
         "We inspect a cluster with kubectl, etcdctl and Linux tools. Four of the commands stream their output while a "
         "Deployment starts.",
-        "kubectl, etcdctl, 리눅스 도구로 클러스터를 살펴봅니다. 명령 넷은 Deployment가 시작되는 동안 계속 출력합니다.",
     ),
     steps=(
         Do("type commands that answer at once", _ask),
         Wait("all have answered", lambda run: all(finished(run, note) for note in ASKED)),
         say("kubectl get nodes lists the machines in the cluster and shows whether they are Ready.",
-            "kubectl get nodes는 클러스터에 참여한 머신과 Ready 여부를 보여 줍니다.",
             focus.together(focus.picture("node-list"),
                            focus.output("nodes", "Ready", only="worker", last=2, width=60))),
         Expect("the nodes, with address and runtime", _nodes_are_told),
         say("The control plane itself runs as Pods.",
-            "컨트롤 플레인도 Pod로 실행됩니다.",
             focus.together(focus.picture("node-list", "host:cp-1", _static_pods),
                            focus.output("system", *CONTROL_PLANE, only="etcd-cp-1 |apiserver-cp-1 "))),
         Expect("the control plane's Pods", _system_is_told),
         say("etcd and the API server pass their health checks.",
-            "etcd와 API 서버가 헬스 체크에 정상으로 응답합니다.",
             focus.together(focus.picture("node-list", "host:cp-1", lambda run: _static_pods(run, CONTROL_PLANE[:2])),
                            focus.output("health", "is healthy", last=1, width=70),
                            focus.output("healthz", "ok"))),
@@ -113,7 +109,6 @@ SCENE = Scene(
             "https://127.0.0.1:2379 is healthy: successfully committed proposal: took = " in output(run, "health"))),
         Expect("ok", lambda run: output(run, "healthz") == "ok"),
         say("The active scheduler is recorded in a Lease. Older versions used an Endpoints object.",
-            "스케줄러의 리더는 이제 Endpoints가 아니라 Lease에 기록됩니다.",
             focus.together(focus.picture("replicas", "role:kube-scheduler"),
                            focus.output("lease", "holderIdentity", only="holderIdentity"))),
         Expect("the leader is in a Lease, not in Endpoints", _leader_is_told),
@@ -121,7 +116,6 @@ SCENE = Scene(
         Do("make a Deployment", lambda run: run.actions.apply([manifests.deployment("typed", replicas=3)])),
         Wait("three Pods are Ready", lambda run: len(state.ready_pods(run, "typed")) == 3),
         say("Each new Pod becomes a key in etcd, and etcdctl watch prints it.",
-            "새 Pod는 etcd의 키가 되고, etcdctl watch가 그것을 출력합니다.",
             focus.together(focus.picture("keys", "prefix:/registry/pods/default/"),
                            focus.output("keys", "/registry/pods", only="^/registry/pods", last=2))),
         Expect("the audit logs have the Pods", lambda run: any(

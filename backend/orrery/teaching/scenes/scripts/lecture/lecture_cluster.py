@@ -51,16 +51,14 @@ def _audited(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="lecture-cluster",
-    title=localized("A cluster from a kubeadm file", "kubeadm 설정 파일로 만든 클러스터"),
+    title=localized("A cluster from a kubeadm file"),
     text=localized(
         "This cluster starts from a kubeadm configuration file that specifies external etcd, the version, the subnets "
         "and an audit log.",
-        "kubeadm 설정 파일로 시작한 클러스터입니다. 외부 etcd, 버전, 서브넷, 감사 로그를 확인합니다.",
     ),
     config=lecture,
     steps=(
         say("The kubeadm file specifies an external etcd cluster, which runs on three dedicated hosts.",
-            "kubeadm 설정 파일은 전용 호스트 세 대에서 실행되는 외부 etcd를 가리킵니다.",
             focus.picture("configuration", "setting:etcd")),
         Expect("external etcd of three", lambda run: state.components(run, "etcd") == MEMBERS
                and state.etcd_leader(run) in MEMBERS),
@@ -69,7 +67,6 @@ SCENE = Scene(
         Do("ask for the version", lambda run: api.send(run, "version", "GET", "/version")),
         Wait("v1.28.0", lambda run: dig(api.answer(run, "version").body, "gitVersion") == "v1.28.0"),
         say("The file sets the control plane version. The kubelet is installed separately on each machine.",
-            "파일의 버전은 컨트롤 플레인에 적용됩니다. kubelet은 머신마다 따로 설치합니다.",
             focus.picture("configuration", "setting:kubernetesVersion")),
         Do("apply a Pod, a Service, a ConfigMap", _apply),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, "student"), 2 * MINUTE),
@@ -78,12 +75,10 @@ SCENE = Scene(
         Expect("both", lambda run: all(
             address in terminal.output(run, "addresses") for address in _addresses(run))),
         say("A Pod and a Service get their addresses from the two subnets in the file.",
-            "Pod와 Service는 파일에 적힌 두 서브넷에서 주소를 받습니다.",
             focus.picture("configuration", "setting:podSubnet", "setting:serviceSubnet")),
         Expect("addresses from the subnets", _in_subnets),
         Expect("the API servers write the audit log where the file says", _audited),
         say("Each API server writes its own audit log to this path. A real cluster also needs an audit policy file.",
-            "API 서버마다 이 경로에 감사 로그를 씁니다. 실제 클러스터에서는 정책 파일도 필요합니다.",
             focus.picture("configuration", "setting:audit-log-path")),
         Do("leave", lambda run: terminal.close(run, "addresses")),
     ),

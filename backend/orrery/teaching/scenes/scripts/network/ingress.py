@@ -64,11 +64,8 @@ def _answered(run: SceneRun, name: str) -> bool:
 
 SCENE = Scene(
     id="ingress",
-    title=localized("Ingress: one entry point for many Services", "Ingress: 여러 Service의 한 입구"),
-    text=localized(
-        "An ingress controller reads Ingresses and forwards requests by host name and path.",
-        "Ingress 컨트롤러는 Ingress를 읽고 호스트 이름과 경로에 따라 요청을 넘깁니다.",
-    ),
+    title=localized("Ingress: one entry point for many Services"),
+    text=localized("An ingress controller reads Ingresses and forwards requests by host name and path."),
     steps=(
         Do("install the controller", _controller),
         Do("make two Services and an Ingress", _make),
@@ -78,19 +75,16 @@ SCENE = Scene(
         *waiting.seconds_pass(5),  # the controller reloads its rules at a limited rate
         START,
         say("An Ingress is a list of rules: shop.example.com goes to the shop Service, and /cart to the cart Service.",
-            "Ingress는 규칙의 목록입니다. shop.example.com은 shop Service로, /cart는 cart Service로 이어집니다.",
             focus.applications(SHOP)),
         Expect("the controller is an ordinary Pod", lambda run: len(state.ready_pods(run, "ingress-nginx")) == 1),
         *_type("shop"),
         *_type("cart"),
         Expect("each Service answers", lambda run: _answered(run, "shop") and _answered(run, "cart")),
         say("Both requests reach the controller, which is an ordinary Pod. It routes them by host name and path.",
-            "두 요청 모두 평범한 Pod인 컨트롤러에 도착합니다. 컨트롤러가 호스트 이름과 경로로 Pod를 고릅니다.",
             focus.applications(SHOP, focus.pods("ingress-nginx"))),
         *_type("other"),
         Expect("nobody answers for another host", lambda run: "404 Not Found" in terminal.output(run, "other")),
         say("No rule matches the host other.example.com, so the controller itself returns 404.",
-            "other.example.com에 맞는 규칙이 없으므로 컨트롤러가 직접 404로 응답합니다.",
             focus.applications(SHOP, focus.pods("ingress-nginx"))),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),

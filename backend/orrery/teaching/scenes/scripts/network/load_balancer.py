@@ -53,11 +53,10 @@ def _entered_node(run: SceneRun) -> str:
 
 SCENE = Scene(
     id="load-balancer",
-    title=localized("Cloud load balancers", "클라우드의 로드 밸런서"),
+    title=localized("Cloud load balancers"),
     text=localized(
         "In the cloud, cloud-controller-manager provisions load balancers and keeps Node objects in sync with the "
         "machines.",
-        "클라우드에서는 cloud-controller-manager가 로드 밸런서를 요청하고 노드를 실제 머신과 맞춥니다.",
     ),
     steps=(
         Wait("Nodes have a zone from the cloud", lambda run: _zone(run, "worker-1") and _zone(run, "worker-2")),
@@ -66,23 +65,19 @@ SCENE = Scene(
         Wait("they are ready", lambda run: len(callers.servers(run)) == 3, 2 * MINUTE),
         START,
         say("In the cloud, a controller copies each machine's zone and external address to its Node object.",
-            "클라우드에서는 컨트롤러가 머신의 존과 외부 주소를 노드에 기록합니다.",
             focus.picture("cloud", "host:worker-1", "host:worker-2")),
         Do("make a Service of type LoadBalancer", _make),
         Wait("it has an address", _is_reachable, 2 * MINUTE),
         say("For a LoadBalancer Service, the controller provisions a load balancer and records its address.",
-            "LoadBalancer 유형의 Service에는 로드 밸런서를 만들고, 그 주소를 Service에 기록합니다.",
             focus.picture("cloud", callers.SERVICE)),
         Do("ask it from outside", _ask),
         Wait("it is answered", lambda run: terminal.finished(run, "ask")),
         Expect("by a Pod", lambda run: "Hello" in terminal.output(run, "ask")),
         say("The load balancer passes a request to a node. The node's rules forward it to a Pod.",
-            "로드 밸런서가 요청을 노드로 넘기면, 노드의 규칙이 곧바로 Pod로 보냅니다.",
             focus.picture("service-rules", callers.SERVICE, _entered_node)),
         Do("delete a machine", lambda run: terminal.type_line(run, "delete", "cloud delete worker-4")),
         Wait("its Node is gone", lambda run: state.stored(run, NODES, "worker-4", "") is None, 3 * MINUTE),
         say("The worker-4 machine is deleted from the cloud, so the controller deletes its Node too.",
-            "클라우드에서 worker-4 머신을 삭제하면 컨트롤러가 그 노드도 삭제합니다.",
             focus.picture("cloud", "host:worker-3", "host:worker-4")),
         Do("close the terminals", lambda run: terminal.close(run, "ask", "delete")),
     ),

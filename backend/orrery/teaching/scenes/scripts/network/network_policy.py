@@ -59,11 +59,10 @@ def _reached(run: SceneRun, turn: str) -> list[str]:
 
 SCENE = Scene(
     id="network-policy",
-    title=localized("NetworkPolicy: who can connect?", "NetworkPolicy: 누가 연결할 수 있나"),
+    title=localized("NetworkPolicy: who can connect?"),
     text=localized(
         "A Pod accepts all connections until a policy selects it. After that, traffic gets through only if a rule "
         "allows it.",
-        "정책이 고르기 전에는 Pod로 누구나 연결합니다. 고른 뒤에는 규칙이 허용한 연결만 들어옵니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, PolicyDecided)),
@@ -75,15 +74,13 @@ SCENE = Scene(
         START,
         *_ask("open"),
         Expect("anyone may connect", lambda run: _reached(run, "open") == ["guest", "shop"]),
-        say("Without a policy, any Pod can reach the database. Both client Pods get through.",
-            "정책이 없으면 shop도 guest도 데이터베이스에 연결됩니다.", REQUESTS),
+        say("Without a policy, any Pod can reach the database. Both client Pods get through.", REQUESTS),
         Do("deny everything", lambda run: run.actions.apply([_DENY])),
         Wait("it is enforced", lambda run: _is_enforced(run, 1)),
         *_ask("closed"),
         Expect("the connections time out", lambda run: (
             "curl: (28)" in output(run, "closed shop") and not _reached(run, "closed"))),
-        say("A policy with no rules isolates the Pods it selects. Packets sent to the database are dropped.",
-            "규칙이 없는 정책은 선택한 Pod를 격리합니다. 데이터베이스로 가는 패킷은 폐기됩니다.", REQUESTS),
+        say("A policy with no rules isolates the Pods it selects. Packets sent to the database are dropped.", REQUESTS),
         Do("allow the shop", lambda run: run.actions.apply([_ALLOW])),
         Wait("it is enforced", lambda run: _is_enforced(run, 2)),
         *_ask("allowed"),
@@ -93,7 +90,7 @@ SCENE = Scene(
         Expect("its rule is for other clients than the guest", lambda run: (
             trace.events(run, PolicyDecided, other="default/guest")[-1].missed["default/database"] == ["peer"])),
         say("Policies are additive: a second one allows traffic from shop. Packets from guest are still dropped.",
-            "정책은 누적됩니다. 두 번째 정책이 shop을 허용하고, guest의 패킷은 여전히 폐기됩니다.", REQUESTS),
+            REQUESTS),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
     config=default_config,  # flannel would enforce no policy

@@ -17,11 +17,10 @@ def _is_kept(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="session-affinity",
-    title=localized("Session affinity", "세션 어피니티"),
+    title=localized("Session affinity"),
     text=localized(
         "If a customer's shopping cart is kept in one Pod's memory, all of that customer's requests must reach the "
         "same Pod.",
-        "장바구니가 한 Pod의 메모리에 있으면 같은 클라이언트는 같은 Pod로 가야 합니다.",
     ),
     steps=(
         Do("make a Service, and a caller", callers.make),
@@ -29,20 +28,18 @@ SCENE = Scene(
         START,
         *callers.asking("any", 12),
         Expect("several Pods answer", lambda run: len({*callers.who(run, "any")}) > 1),
-        say("Without affinity, one client's requests are spread across the Pods.",
-            "어피니티가 없으면 한 클라이언트의 요청이 여러 Pod로 흩어집니다.", callers.REQUESTS),
+        say("Without affinity, one client's requests are spread across the Pods.", callers.REQUESTS),
         Do("set sessionAffinity: ClientIP", _keep),
         Wait("the rules follow", _is_kept),
         *callers.asking("same", 12),
         Expect("one Pod answers", lambda run: len({*callers.who(run, "same")}) == 1),
-        say("With sessionAffinity: ClientIP, all twelve requests go to the same Pod.",
-            "sessionAffinity: ClientIP를 설정하면 열두 요청이 모두 같은 Pod로 갑니다.", callers.REQUESTS),
+        say("With sessionAffinity: ClientIP, all twelve requests go to the same Pod.", callers.REQUESTS),
         *callers.typing("rules", "iptables -t nat -S | grep recent"),
         Expect("the rules remember", lambda run: "--rcheck --seconds 10800" in terminal.output(run, "rules")),
         *callers.asking("known", 6),
         Expect("it is still the same", lambda run: {*callers.who(run, "known")} == {*callers.who(run, "same")}),
         say("The node remembers the client for three hours. This rule takes precedence over random selection.",
-            "노드가 클라이언트를 세 시간 동안 기억합니다. 이 규칙이 무작위 규칙보다 먼저 적용됩니다.", callers.RULES),
+            callers.RULES),
         Do("close the terminals", lambda run: terminal.close(run, "any", "same", "rules", "known")),
     ),
     config=default_config,  # it reads the rules of the mode iptables

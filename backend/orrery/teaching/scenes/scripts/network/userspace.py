@@ -24,10 +24,9 @@ def _proxy(run: SceneRun) -> str:
 
 SCENE = Scene(
     id="userspace",
-    title=localized("kube-proxy in userspace mode (legacy)", "유저스페이스 모드의 kube-proxy(과거)"),
+    title=localized("kube-proxy in userspace mode (legacy)"),
     text=localized(
         "The original kube-proxy really was a proxy: it accepted each connection and opened a second one to a Pod.",
-        "처음의 kube-proxy는 이름 그대로 프록시였습니다. 연결을 직접 받아 Pod로 새 연결을 열었습니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, MessageSent, skip_heartbeats=True)),
@@ -37,13 +36,13 @@ SCENE = Scene(
         *callers.asking("proxied", 1),
         Expect("over kube-proxy", _through_proxy),
         say("Up to Kubernetes 1.25, kube-proxy could accept each connection itself and open a new one to a Pod.",
-            "쿠버네티스 1.25까지는 kube-proxy가 연결을 직접 받아 Pod로 새 연결을 열 수 있었습니다.", callers.RULES),
+            callers.RULES),
         Do("crash kube-proxy", lambda run: run.actions.fault(
             "crash-process", component=_proxy(run).removeprefix("component:"))),
         *callers.asking("refused", 1),
         Expect("the connection is refused", lambda run: "curl: (7)" in terminal.output(run, "refused")),
         say("If kube-proxy crashes in this mode, connections are refused even though all the Pods are running.",
-            "이 프로세스가 중단되면 Pod가 모두 실행 중이어도 연결이 거부됩니다.", callers.RULES),
+            callers.RULES),
         Do("start it again", lambda run: run.actions.fault(
             "restart-process", component=_proxy(run).removeprefix("component:"))),
         Do("close the terminals", lambda run: terminal.close(run, "proxied", "refused")),

@@ -44,10 +44,9 @@ def _one_of_each(run: SceneRun) -> list[str]:
 
 SCENE = Scene(
     id="windows-node",
-    title=localized("A Windows node", "윈도우 노드"),
+    title=localized("A Windows node"),
     text=localized(
         "Workers can run Windows. Windows has no iptables, so kube-proxy uses kernelspace mode there instead.",
-        "워커 노드에는 윈도우도 쓸 수 있습니다. iptables가 없으므로 그곳의 kube-proxy는 kernelspace 모드입니다.",
     ),
     steps=(
         Do("run a Windows site and a Linux site", _make),
@@ -55,17 +54,14 @@ SCENE = Scene(
         START,
         Expect("each on its system", lambda run: _nodes(run, "site") == {"windows-1"} != _nodes(run, "web")),
         say('The "site" Pods select the Windows node. Its taint keeps out the Linux-based "web" Pods.',
-            "site의 Pod는 윈도우 노드를 선택합니다. 테인트가 있어 web의 리눅스 Pod는 그 노드에 가지 않습니다.",
             focus.picture("placement", _one_of_each, "show:filters")),
         say("Every node gets the same endpoints. kube-proxy uses iptables on Linux and kernelspace mode on Windows.",
-            "엔드포인트는 같지만 kube-proxy의 모드는 리눅스에서 iptables, 윈도우에서 kernelspace입니다.",
             focus.picture("endpoints", SITE, focus.workers, "show:modes")),
         Do("hnsdiag", lambda run: terminal.type_line(run, "hns", "hnsdiag list loadbalancers", host="windows-1")),
         Wait("it is answered", lambda run: terminal.finished(run, "hns")),
         Expect("it has the Service", lambda run: (
             dig(state.stored(run, SERVICES, "site"), "spec", "clusterIP") in terminal.output(run, "hns"))),
         say("On Windows, each Service becomes a load balancer in the Host Networking Service (HNS).",
-            "윈도우 노드에서 Service는 HNS(Host Networking Service)의 로드 밸런서입니다.",
             focus.picture("service-rules", SITE, "host:windows-1")),
         Do("close the terminal", lambda run: terminal.close(run, "hns")),
     ),

@@ -42,11 +42,8 @@ def _restart_kubelets(run: SceneRun) -> None:
 
 SCENE = Scene(
     id="alertmanager",
-    title=localized("Paging with Alertmanager", "Alertmanager의 호출"),
-    text=localized(
-        "Prometheus detects that something is wrong. Alertmanager decides who is notified and how often.",
-        "무엇이 잘못되었는지는 Prometheus가, 누구에게 얼마나 자주 알릴지는 Alertmanager가 정합니다.",
-    ),
+    title=localized("Paging with Alertmanager"),
+    text=localized("Prometheus detects that something is wrong. Alertmanager decides who is notified and how often."),
     steps=(
         Do("install Prometheus and Alertmanager", _install),
         Wait("they run", lambda run: all(state.ready_pods(run, name) for name in ADDONS), 2 * MINUTE),
@@ -61,7 +58,6 @@ SCENE = Scene(
         *_type("pager"),
         Expect("the pager has got both alerts at once", lambda run: "[FIRING:2]" in output(run, "pager")),
         say("Two nodes fail, so two alerts fire. Alertmanager groups them into one notification.",
-            "노드 두 개에 장애가 생겨 알림이 두 개 발생합니다. Alertmanager는 이를 묶어 한 번만 통보합니다.",
             since_begin("monitoring", "prometheus:notifications")),
         Do("restart the kubelets", _restart_kubelets),
         Wait("it is resolved", lambda run: trace.events(run, AlertsNotified, status="resolved"), 3 * MINUTE,
@@ -69,7 +65,6 @@ SCENE = Scene(
         *seconds_pass(8),
         Expect("there were two notifications", lambda run: len(trace.events(run, AlertsNotified)) == 2),
         say("Ongoing alerts do not keep triggering the pager. The next notification says the alerts are resolved.",
-            "알림이 계속되어도 한동안은 다시 통보하지 않습니다. 다음 통보는 해결되었다는 소식입니다.",
             since_begin("metrics", "job:kubelet")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),

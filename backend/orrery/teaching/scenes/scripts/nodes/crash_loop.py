@@ -46,34 +46,26 @@ def _pauses_ns(run: SceneRun) -> list[int]:
 
 SCENE = Scene(
     id="crash-loop",
-    title=localized("A container that keeps crashing", "계속 죽는 컨테이너"),
+    title=localized("A container that keeps crashing"),
     text=localized(
         "The kubelet restarts a crashing container, doubling the delay each time, up to five minutes. This is called "
         "CrashLoopBackOff.",
-        "컨테이너가 죽으면 kubelet이 다시 시작합니다. 대기 시간은 최대 5분까지 매번 두 배가 됩니다. 이것이 "
-        "CrashLoopBackOff입니다.",
     ),
     steps=(
         START,
         Do("apply it", _apply),
         Wait("it was restarted once", lambda run: _restarts(run) >= 1, MINUTE),
         *seconds_pass(1),
-        say("A container exits with code 1 after two seconds. The kubelet restarts it immediately.",
-            "컨테이너가 2초 뒤 종료 코드 1로 끝납니다. kubelet이 곧바로 다시 시작합니다.",
-            RUNS),
+        say("A container exits with code 1 after two seconds. The kubelet restarts it immediately.", RUNS),
         Wait("CrashLoopBackOff", lambda run: _status(run) == "CrashLoopBackOff", MINUTE),
         *seconds_pass(5),
-        say("It crashes again, so the kubelet waits before the next restart. This is CrashLoopBackOff.",
-            "또 죽었으므로 kubelet은 다음 재시작 전에 기다립니다. 이것이 CrashLoopBackOff입니다.",
-            RUNS),
+        say("It crashes again, so the kubelet waits before the next restart. This is CrashLoopBackOff.", RUNS),
         Wait("four restarts", lambda run: _restarts(run) >= 4, 4 * MINUTE),
         Expect("each pause is about twice the one before", lambda run: all(
             1.5 < later / earlier < 2.6 for earlier, later in
             zip(_pauses_ns(run)[1:], _pauses_ns(run)[2:], strict=False))),
         Expect("the exit code is kept", lambda run: _last_exit_code(run) == 1),
         Expect("the Pod stayed where it was", lambda run: state.node_of(state.pods(run, "unlucky")[0])),
-        say("The delay doubles each time: 10, 20, 40 seconds and so on, up to five minutes.",
-            "기다리는 시간은 10초, 20초, 40초로 매번 두 배가 되어 최대 5분까지 늘어납니다.",
-            RUNS),
+        say("The delay doubles each time: 10, 20, 40 seconds and so on, up to five minutes.", RUNS),
     ),
 )

@@ -45,11 +45,10 @@ def _is_creating(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="csi-hang",
-    title=localized("A Pod waiting for its volume", "볼륨을 기다리는 Pod"),
+    title=localized("A Pod waiting for its volume"),
     text=localized(
         "If a node's CSI driver hangs, the node cannot mount that driver's volumes. After two minutes, the kubelet "
         "reports FailedMount.",
-        "CSI 드라이버가 응답하지 않으면 볼륨을 마운트할 수 없습니다. kubelet은 2분 뒤 FailedMount로 알립니다.",
     ),
     steps=(
         *csi_driver.install(aside=True),
@@ -58,18 +57,15 @@ SCENE = Scene(
         Do("apply a Pod with a volume for that node", _apply),
         Wait("the Pod is there, and waits", _is_creating, MINUTE),
         say("The node's CSI driver hangs. The kubelet cannot start the container until the volume is mounted.",
-            "노드의 CSI 드라이버가 응답하지 않습니다. kubelet은 볼륨을 기다리며 컨테이너를 시작하지 않습니다.",
             _MOUNTS),
         Wait("the kubelet says why", _complaint, 4 * MINUTE),
         Expect("not before two minutes", lambda run: run.kernel.now_ns - run.notes["at_ns"] > 120 * SECOND),
         Expect("no answer came in time", lambda run: "DeadlineExceeded" in _complaint(run)),
         Expect("no container was started", _is_creating),
-        say("After two minutes without a response, the kubelet reports FailedMount.",
-            "2분 동안 응답이 없으면 kubelet이 FailedMount를 보고합니다.", _MOUNTS),
+        say("After two minutes without a response, the kubelet reports FailedMount.", _MOUNTS),
         Do("kill the driver", lambda run: run.actions.fault("crash-process", component=_driver(run))),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, POD), 3 * MINUTE),
         Wait("and so is the driver", lambda run: all(map(pod_is_ready, state.pods(run, csi_driver.PLUGIN)))),
-        say("The driver is restarted and mounts the volume. The Pod can now start.",
-            "드라이버가 재시작되어 볼륨을 마운트합니다. 이제 Pod가 실행됩니다.", _MOUNTS),
+        say("The driver is restarted and mounts the volume. The Pod can now start.", _MOUNTS),
     ),
 )

@@ -27,11 +27,10 @@ def _runs(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="dashboard",
-    title=localized("A dashboard is a client too", "대시보드도 클라이언트"),
+    title=localized("A dashboard is a client too"),
     text=localized(
         "The dashboard shows the cluster in a browser. Like kubectl, it calls the API server and needs permission to "
         "do so.",
-        "대시보드는 클러스터를 브라우저에 보여 줍니다. kubectl처럼 API 서버에 묻고, 권한도 필요합니다.",
     ),
     steps=(
         Do("install the dashboard", _install),
@@ -40,12 +39,10 @@ SCENE = Scene(
         *_type("page"),
         Expect("the page has the Deployment", lambda run: "coredns</a>" in output(run, "page")),
         say("The dashboard runs in a Pod. It gets its list of Deployments from the API server, like any other client.",
-            "대시보드는 API 서버의 클라이언트인 Pod입니다. API 서버의 응답으로 Deployment 목록을 만듭니다.",
             focus.picture("dashboard")),
         *_type("nodes"),
         Expect("nodes are forbidden", lambda run: "nodes is forbidden" in output(run, "nodes")),
         say("Its ServiceAccount is not allowed to list nodes. The request is denied, and the page shows an error.",
-            "대시보드의 ServiceAccount로는 노드를 볼 수 없습니다. API 서버가 거부해 페이지에 오류가 나옵니다.",
             focus.picture("dashboard")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),

@@ -39,28 +39,22 @@ def _is_unschedulable(run: SceneRun, name: str) -> bool:
 
 SCENE = Scene(
     id="device-plugin",
-    title=localized("Pods with GPUs", "GPU를 쓰는 Pod"),
-    text=localized(
-        "A plugin registers with the kubelet and lists its devices. Pods can then request them.",
-        "장치 플러그인이 kubelet에 등록하고 장치를 알립니다. 그러면 노드에 Pod가 요청할 수 있는 리소스가 생깁니다.",
-    ),
+    title=localized("Pods with GPUs"),
+    text=localized("A plugin registers with the kubelet and lists its devices. Pods can then request them."),
     steps=(
         START,
         Do("run a plugin on the first worker", _apply_plugin),
         Wait("the Node has two GPUs", lambda run: _devices(run) == 2, MINUTE),
         say("A device plugin registers with the kubelet. The node now offers two GPUs as a resource.",
-            "장치 플러그인이 kubelet에 등록합니다. 이제 노드가 GPU 두 개를 리소스로 제공합니다.",
             focus.picture("devices")),
         Do("apply two Pods that want one each", lambda run: run.actions.apply(list(map(_trainer, TRAINERS[:2])))),
         Wait("they run", lambda run: all(state.ready_pods(run, name) for name in TRAINERS[:2]), MINUTE),
         Expect("both are on that node", lambda run: {
             state.node_of(pod) for name in TRAINERS for pod in state.ready_pods(run, name)
         } == {state.workers(run)[0]}),
-        say("Two Pods each request a GPU, and each gets a dedicated one.",
-            "Pod 둘이 GPU를 하나씩 요청하고, 각자 전용 GPU를 받습니다.", focus.picture("devices")),
+        say("Two Pods each request a GPU, and each gets a dedicated one.", focus.picture("devices")),
         Do("apply a third", lambda run: run.actions.apply([_trainer(TRAINERS[2])])),
         Wait("it waits", lambda run: _is_unschedulable(run, TRAINERS[2]), MINUTE),
-        say("By default, GPUs are not shared. Both are in use, so a third Pod has to wait.",
-            "GPU는 기본적으로 나눠 쓰지 않습니다. 남은 GPU가 없어 세 번째 Pod는 기다립니다.", focus.picture("devices")),
+        say("By default, GPUs are not shared. Both are in use, so a third Pod has to wait.", focus.picture("devices")),
     ),
 )

@@ -28,11 +28,8 @@ def _hops(run: SceneRun) -> list[str]:
 
 SCENE = Scene(
     id="exec",
-    title=localized("Inside a container", "컨테이너 안에서 명령 실행"),
-    text=localized(
-        "kubectl exec opens a connection through the API server and the kubelet to the container runtime.",
-        "kubectl exec는 API 서버와 kubelet을 지나 컨테이너 런타임까지 연결을 엽니다.",
-    ),
+    title=localized("Inside a container"),
+    text=localized("kubectl exec opens a connection through the API server and the kubelet to the container runtime."),
     steps=(
         Do("listen", lambda run: trace.listen(run, MessageSent, RequestAuthorized, skip_heartbeats=True)),
         Do("create the Pod", lambda run: run.actions.apply([
@@ -44,20 +41,17 @@ SCENE = Scene(
         Expect("the kubelet asked containerd", lambda run: _hops(run) == [
             f"{state.node_of(state.pods(run, NAME)[0])}/{name}" for name in AGENTS]),
         say("kubectl exec goes through the API server and the kubelet to containerd, which runs ps in the Pod.",
-            "kubectl exec는 API 서버와 kubelet을 거쳐 containerd로 가고, containerd가 Pod 안에서 ps를 실행합니다.",
             focus.picture("pod-connection", focus.last_request(subresource="exec"), focus.step("connect"))),
         Do("run a command that does not end", lambda run: terminal.type_line(run, "stream", LINES["stream"])),
         Wait("its output arrives", lambda run: output(run, "stream").count("\n") >= 4),
         Expect("it is still running", lambda run: not finished(run, "stream")),
         say("The connection stays open while the command runs. A new line of output arrives every second.",
-            "명령이 실행되는 동안 연결이 유지되어, 매초 새 출력이 돌아옵니다.",
             focus.picture("pod-connection", focus.last_request(subresource="exec"))),
         Do("Ctrl-C", lambda run: terminal.interrupt(run, "stream")),
         Wait("it has ended", lambda run: finished(run, "stream")),
         *_type("logs"),
         Expect("the log has every second", lambda run: output(run, "logs").count("UTC") >= 3),
         say("kubectl logs never contacts the container. The kubelet just reads a file on the node.",
-            "kubectl logs는 컨테이너까지 가지 않습니다. kubelet이 노드에 있는 파일을 읽습니다.",
             focus.picture("pod-connection", focus.last_request(subresource="log"))),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),

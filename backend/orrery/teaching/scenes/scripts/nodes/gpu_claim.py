@@ -82,33 +82,27 @@ def _is_offered(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="gpu-claim",
-    title=localized("A Pod claims a GPU", "GPU를 클레임으로 요청하는 Pod"),
+    title=localized("A Pod claims a GPU"),
     text=localized(
         "With dynamic resource allocation, a Pod specifies the properties it needs in a device. If the device fails, "
         "the Pod is evicted and its replacement gets a different one.",
-        "동적 리소스 할당에서는 Pod가 장치의 속성을 조건으로 요청합니다. 장치가 고장 나면 Pod는 축출되고, 새 Pod가 "
-        "다른 장치를 받습니다.",
     ),
     steps=(
         START,
         Do("install a driver on all nodes", _install),
         Wait("every worker offers GPUs", _is_offered, MINUTE),
-        say("A driver on every node lists its GPUs and their memory in a ResourceSlice.",
-            "노드마다 드라이버가 GPU와 그 메모리 크기를 ResourceSlice로 알립니다.", focus.picture("devices")),
+        say("A driver on every node lists its GPUs and their memory in a ResourceSlice.", focus.picture("devices")),
         Do("apply a Deployment whose Pod claims a GPU", _apply_trainer),
         Wait("it runs", _device, MINUTE),
         say("A Pod claims a GPU with at least 40 GiB. The scheduler's choice of GPU determines the node.",
-            "Pod가 메모리 40GiB 이상인 GPU를 요청합니다. 스케줄러가 GPU를 할당하면 노드도 정해집니다.",
             focus.picture("devices")),
         Do("listen", lambda run: trace.listen(run, DraDevicesChanged)),
         Do("break that GPU", _break),
         Wait("it is tainted", _is_tainted, MINUTE),
-        say("The Pod's GPU fails, and the driver taints it.",
-            "Pod가 쓰던 GPU가 고장 나자 드라이버가 그 GPU에 테인트를 붙입니다.", focus.picture("devices")),
+        say("The Pod's GPU fails, and the driver taints it.", focus.picture("devices")),
         Wait("another Pod runs", lambda run: _device(run) not in ("", run.notes["broken"]), 2 * MINUTE),
         Wait("one trainer is left", lambda run: len(state.labelled(run, TRAINER)) == 1),
         Wait("the kubelet knows", _kubelet_knows, MINUTE),
-        say("The Pod is evicted because of the taint. Its replacement gets a working GPU.",
-            "테인트 때문에 Pod가 축출됩니다. 새 Pod는 정상인 GPU를 받습니다.", focus.picture("devices")),
+        say("The Pod is evicted because of the taint. Its replacement gets a working GPU.", focus.picture("devices")),
     ),
 )

@@ -40,11 +40,10 @@ def _image_calls(run: SceneRun) -> list[str]:
 
 SCENE = Scene(
     id="image-pull",
-    title=localized("When an image cannot be pulled", "이미지를 받을 수 없으면"),
+    title=localized("When an image cannot be pulled"),
     text=localized(
         "A missing image causes ErrImagePull, followed by ImagePullBackOff. A valid image is downloaded only once per "
         "node.",
-        "없는 이미지는 ErrImagePull, 이어 ImagePullBackOff가 됩니다. 있는 이미지는 노드에 한 번만 받습니다.",
     ),
     steps=(
         START,
@@ -53,7 +52,6 @@ SCENE = Scene(
         Wait("ImagePullBackOff", lambda run: state.pod_status(run, "typo") == "ImagePullBackOff", 60 * SECOND),
         Wait("an Event says that it failed", lambda run: state.events_about(run, "typo", "Failed"), 30 * SECOND),
         say("The registry has no image with this tag, so the Pod is stuck in ImagePullBackOff.",
-            "레지스트리에 이 태그의 이미지가 없어 Pod는 ImagePullBackOff 상태로 기다립니다.",
             focus.picture("images", focus.pod("typo"))),
         Do("correct the image", lambda run: run.actions.apply([manifests.pod("typo", image="nginx:1.27")])),
         Do("apply a first Pod", _apply_first),
@@ -65,7 +63,6 @@ SCENE = Scene(
         Expect("by the image API", lambda run: _image_calls(run)[0] == "ImageStatus"
                and "PullImage" in _image_calls(run)),
         say("With a valid tag, the node pulls the image from the registry layer by layer, and the Pod starts.",
-            "존재하는 이미지는 레지스트리에서 노드로 레이어별로 받습니다. 그다음 Pod가 실행됩니다.",
             focus.picture("images", focus.pod("first"))),
         Do("apply a second Pod there", _apply_second),
         Wait("it is Ready", lambda run: state.ready_pods(run, "second"), 60 * SECOND),
@@ -76,7 +73,6 @@ SCENE = Scene(
         Expect("the container runs", lambda run: dig(
             state.pods(run, "second")[0], "status", "containerStatuses", 0, "state", "running")),
         say("A second Pod on that node reuses the layers, so there is nothing to download.",
-            "같은 노드의 두 번째 Pod는 이미 있는 레이어를 씁니다. 다시 받지 않습니다.",
             focus.picture("images", focus.pod("first"), focus.pod("second"))),
     ),
 )

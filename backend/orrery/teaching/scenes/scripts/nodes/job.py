@@ -51,11 +51,8 @@ def _is_complete(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="job",
-    title=localized("Jobs: running to completion", "끝이 있는 작업: Job"),
-    text=localized(
-        "A Deployment keeps its Pods running. A Job runs Pods until enough of them have succeeded.",
-        "Deployment는 Pod를 계속 실행합니다. Job은 정해진 수의 Pod가 성공할 때까지만 실행합니다.",
-    ),
+    title=localized("Jobs: running to completion"),
+    text=localized("A Deployment keeps its Pods running. A Job runs Pods until enough of them have succeeded."),
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
         START,
@@ -63,18 +60,15 @@ SCENE = Scene(
         Wait("the controller has made two Pods", lambda run: len(state.pods(run, NAME)) == 2),
         Wait("it has reported them", lambda run: _status(run, "active") == 2),
         say("The API server just stores the Job. A watch event wakes the Job controller, which creates the Pods.",
-            "API 서버는 Job을 저장만 합니다. watch로 알게 된 Job 컨트롤러가 Pod를 만듭니다.",
             focus.overview("component:client/kubectl", focus.leader("kube-controller-manager"),
                            focus.last_request(resource="jobs", user=ADMIN), focus.step("reaction"))),
         Wait("two Pods run", lambda run: len(_in_phase(run, "Running")) == 2),
-        say("Four Pods must complete, and at most two can run at a time.",
-            "Pod 넷이 완료되어야 하고, 한 번에 둘까지 실행합니다.", REPORT),
+        say("Four Pods must complete, and at most two can run at a time.", REPORT),
         Do("delete a Pod", _delete_one),
         Wait("another Pod took its place", lambda run: (
             len(state.pods(run, NAME)) >= 2 and run.notes["lost"] not in map(name_of, state.labelled(run, NAME)))),
         Wait("the Job has counted", lambda run: _status(run, "succeeded") == len(_in_phase(run, "Succeeded"))),
-        say("A Pod deleted before it finishes does not count as completed. The controller starts another one.",
-            "끝나기 전에 삭제된 Pod는 완료로 세지 않습니다. 컨트롤러가 새 Pod를 시작합니다.", REPORT),
+        say("A Pod deleted before it finishes does not count as completed. The controller starts another one.", REPORT),
         Wait("the Job is complete", _is_complete),
         Expect("four Pods have finished", lambda run: (
             _status(run, "succeeded") == len(_in_phase(run, "Succeeded")) == 4)),
@@ -83,8 +77,7 @@ SCENE = Scene(
         *_type("logs"),
         Expect("kubectl says so", lambda run: "Complete" in output(run, "job") and "4/4" in output(run, "job")),
         Expect("a log can be read", lambda run: "counting orders" in output(run, "logs")),
-        say("Four Pods have succeeded, so the Job is complete. The Pods are kept until the Job is deleted.",
-            "넷이 끝나 Job이 완료되었습니다. Pod는 Job을 삭제할 때까지 남습니다.", REPORT),
+        say("Four Pods have succeeded, so the Job is complete. The Pods are kept until the Job is deleted.", REPORT),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

@@ -35,11 +35,10 @@ _TARGETS = focus.picture("monitoring", "prometheus:targets")
 
 SCENE = Scene(
     id="monitoring",
-    title=localized("Monitoring with alerts", "모니터링과 알림"),
+    title=localized("Monitoring with alerts"),
     text=localized(
         "Every component exposes metrics. Prometheus collects them and raises an alert when a component stops "
         "responding.",
-        "모든 컴포넌트가 메트릭을 노출합니다. Prometheus가 이를 모으고, 응답이 없으면 알림을 냅니다.",
     ),
     steps=(
         Do("install Prometheus", lambda run: run.actions.apply(documents("monitoring"))),
@@ -48,20 +47,15 @@ SCENE = Scene(
         *seconds_pass(20),
         *_type("answers"),
         Expect("the kubelets answer", lambda run: '{job="kubelet"} =>' in output(run, "answers")),
-        say("Prometheus collects metrics from the cluster's components. All of them are responding.",
-            "Prometheus가 클러스터의 컴포넌트에서 메트릭을 수집합니다. 모두 응답합니다.",
-            _TARGETS),
+        say("Prometheus collects metrics from the cluster's components. All of them are responding.", _TARGETS),
         Do("crash a worker", _crash_worker),
         Wait("the alert is pending", lambda run: _is(run, "pending"), MINUTE, aside=True),
-        say("A worker loses power, and its kubelet stops responding. The NodeDown alert is now pending.",
-            "워커의 전원이 꺼져 kubelet이 응답하지 않습니다. NodeDown 알림이 대기 상태가 됩니다.",
-            _TARGETS),
+        say("A worker loses power, and its kubelet stops responding. The NodeDown alert is now pending.", _TARGETS),
         Wait("the alert fires", lambda run: _is(run, "firing"), 2 * MINUTE, aside=True),
         *seconds_pass(25),
         *_type("alert"),
         Expect("NodeDown fires", lambda run: 'alertname="NodeDown", alertstate="firing"' in output(run, "alert")),
         say("The rule waits 30 seconds in case the node comes back. Then the alert fires.",
-            "노드가 곧 돌아올 수도 있어 규칙은 30초를 기다립니다. 그 뒤에야 알림이 발생합니다.",
             focus.picture("metrics", "job:kubelet", whole=True)),
         Do("restart the worker", lambda run: run.actions.fault("restart-host", host=run.notes["node"])),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),

@@ -34,19 +34,17 @@ def _phase(run: SceneRun) -> str:
 
 SCENE = Scene(
     id="namespace-deletion",
-    title=localized("When a namespace is deleted", "네임스페이스를 지우면"),
+    title=localized("When a namespace is deleted"),
     text=localized(
         "The namespace enters the Terminating phase and accepts no new objects. It disappears once everything in it "
         "has been deleted.",
-        "네임스페이스는 Terminating이 되어 새 오브젝트를 거부합니다. 안의 것이 모두 지워지면 사라집니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
         Do("create a namespace with objects", _furnish),
         Wait("its Pod runs", _is_running, 2 * MINUTE),
         START,
-        say("The workshop namespace contains a Service and a Pod.",
-            "workshop 네임스페이스에 Service와 Pod가 있습니다.", WORKSHOP),
+        say("The workshop namespace contains a Service and a Pod.", WORKSHOP),
         Do("delete it", lambda run: run.actions.delete("namespaces", "", SPACE)),
         Wait("Terminating", lambda run: _phase(run) == "Terminating"),
         Do("make something in it", lambda run: api.send(
@@ -55,15 +53,12 @@ SCENE = Scene(
         Expect("because it is being terminated",
                lambda run: "is being terminated" in api.answer(run, "late").body["message"]),
         say("Once deletion starts, no new objects can be created in the namespace.",
-            "네임스페이스 삭제가 시작되면 그 안에 새 오브젝트를 만들 수 없습니다.",
             focus.picture("admission", focus.last_request(resource="configmaps", verb="create", user=ADMIN))),
         Wait("its Pod is gone", lambda run: state.stored(run, PODS, "lathe", SPACE) is None, 2 * MINUTE),
         Expect("the namespace is still there", lambda run: _phase(run) == "Terminating"),
-        say("The namespace stays in the Terminating phase while a controller deletes its contents.",
-            "컨트롤러가 안의 오브젝트를 삭제하는 동안 네임스페이스는 Terminating 상태입니다.", WORKSHOP),
+        say("The namespace stays in the Terminating phase while a controller deletes its contents.", WORKSHOP),
         Wait("it is gone", lambda run: state.stored(run, NAMESPACES, SPACE) is None, 2 * MINUTE),
         Expect("nothing is left of it", lambda run: not _left(run)),
-        say("Once it is empty, the namespace itself is deleted.",
-            "안이 모두 비워진 뒤에야 네임스페이스가 삭제됩니다.", WORKSHOP),
+        say("Once it is empty, the namespace itself is deleted.", WORKSHOP),
     ),
 )

@@ -72,12 +72,10 @@ def _stages(run: SceneRun) -> list[str]:
 
 SCENE = Scene(
     id="pod-life",
-    title=localized("A Pod's life on its node", "노드에서 Pod의 생애"),
+    title=localized("A Pod's life on its node"),
     text=localized(
         "The kubelet asks containerd to create a sandbox, pull images and start containers. When the Pod is deleted, "
         "the containers stop before the sandbox does.",
-        "kubelet이 containerd에 샌드박스, 이미지, 컨테이너를 차례로 요청합니다. 삭제할 때는 컨테이너, 샌드박스 순으로 "
-        "정리합니다.",
     ),
     steps=(
         START,
@@ -88,12 +86,10 @@ SCENE = Scene(
             run, "RunPodSandbox", "ImageStatus", "CreateContainer", "StartContainer")),
         Expect("the CNI plugin assigned an address from the node's Pod CIDR", _network),
         say("The kubelet requests a sandbox, and the CNI plugin assigns it an address. Images and containers follow.",
-            "kubelet이 샌드박스를 요청하면 CNI 플러그인이 주소를 반환합니다. 이미지와 컨테이너는 그다음입니다.",
             focus.picture("runtime-calls", focus.pod("duo"))),
         *seconds_pass(4),
         Expect("one sandbox; the init container came first", _one_sandbox_for_all),
         say("The init container runs to completion before the other containers start.",
-            "초기화 컨테이너가 끝난 뒤에야 나머지 컨테이너가 시작됩니다.",
             focus.picture("pod-timeline", focus.pod("duo"))),
         Expect("the runtime is containerd", lambda run: str(dig(
             state.stored(run, NODES, run.notes["node"]), "status", "nodeInfo", "containerRuntimeVersion"
@@ -101,7 +97,6 @@ SCENE = Scene(
         Expect("the kubelet reported it Running",
                lambda run: dig(state.stored(run, PODS, "duo"), "status", "phase") == "Running"),
         say("The two containers share a sandbox, so they have the same IP address.",
-            "두 컨테이너는 샌드박스 하나를 함께 쓰므로 IP 주소도 하나입니다.",
             focus.picture("pod-inside", focus.pod("duo"))),
         Do("delete the Pod", lambda run: run.actions.delete("pods", "default", "duo")),
         Wait("it is gone", lambda run: state.stored(run, PODS, "duo") is None, 60 * SECOND),
@@ -113,7 +108,6 @@ SCENE = Scene(
                lambda run: trace.events(run, NetworkPluginCalled, command="DEL", uid=_uid(run))),
         Expect("the kubelet's worker went through all phases", lambda run: len({*_stages(run)}) >= 2),
         say("Deletion works in reverse: the containers stop, the address is released and the sandbox is removed.",
-            "삭제는 역순입니다. 컨테이너를 중지하고, 주소를 반납하고, 샌드박스를 제거합니다.",
             focus.picture("runtime-calls", lambda run: f"pod:{_uid(run)}")),
     ),
 )

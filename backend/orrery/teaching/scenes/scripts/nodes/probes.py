@@ -54,10 +54,9 @@ _READINESS = focus.picture("pod-timeline", focus.pod("patient-check"), "probe:re
 
 SCENE = Scene(
     id="probes",
-    title=localized("Readiness and liveness probes", "준비성 프로브와 활성 프로브"),
+    title=localized("Readiness and liveness probes"),
     text=localized(
         "A failed readiness probe takes the Pod out of its Service; a failed liveness probe restarts the container.",
-        "준비성 프로브가 실패하면 Service의 엔드포인트에서 빠지고, 활성 프로브가 실패하면 컨테이너가 재시작됩니다.",
     ),
     steps=(
         START,
@@ -67,16 +66,12 @@ SCENE = Scene(
         Wait("now it is ready", _is_ready, MINUTE),
         Wait("it is an endpoint", lambda run: _ready_endpoints(run) == 1),
         *seconds_pass(6),
-        say("The container starts immediately but receives no traffic until its readiness probe passes.",
-            "컨테이너는 바로 실행되지만, 준비성 프로브가 성공해야 트래픽을 받습니다.",
-            _READINESS),
+        say("The container starts immediately but receives no traffic until its readiness probe passes.", _READINESS),
         Wait("it is not ready any more", lambda run: not _is_ready(run), MINUTE, aside=True),
         Wait("nor an endpoint", lambda run: _ready_endpoints(run) == 0),
         *seconds_pass(6),
         Expect("it was not restarted", lambda run: _is_running(run) and _status(run)["restartCount"] == 0),
-        say("The readiness probe fails, so the Pod stops receiving traffic. The container keeps running.",
-            "준비성 프로브가 실패하면 트래픽이 끊깁니다. 컨테이너는 계속 실행됩니다.",
-            _READINESS),
+        say("The readiness probe fails, so the Pod stops receiving traffic. The container keeps running.", _READINESS),
         Wait("it is restarted", lambda run: _status(run)["restartCount"] == 1, MINUTE),
         Expect("the liveness probe said so",
                lambda run: trace.events(run, ProbeResult, probe="liveness", success=False)),
@@ -84,7 +79,6 @@ SCENE = Scene(
         Wait("and it is ready again", _is_ready, MINUTE),
         *seconds_pass(8),
         say("After the liveness probe fails six times, the kubelet kills and restarts the container.",
-            "활성 프로브가 여섯 번 실패하자 kubelet이 컨테이너를 종료하고 다시 시작했습니다.",
             focus.picture("pod-timeline", focus.pod("patient-check"), "probe:liveness")),
     ),
 )

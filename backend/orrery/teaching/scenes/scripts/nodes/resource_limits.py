@@ -70,11 +70,10 @@ def _has_pressure(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="resource-limits",
-    title=localized("Hitting resource limits", "제한을 넘은 컨테이너"),
+    title=localized("Hitting resource limits"),
     text=localized(
         "A container is throttled at its CPU limit and killed at its memory limit. A node that runs low on memory "
         "evicts Pods.",
-        "CPU 제한에 닿으면 스로틀링되고, 메모리 제한에 닿으면 종료됩니다. 메모리가 부족한 노드는 Pod를 축출합니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, ContainersMeasured)),
@@ -88,17 +87,14 @@ SCENE = Scene(
         Wait("it answers", lambda run: terminal.finished(run, "metrics")),
         Expect("with the memory of the container", lambda run: "memory_working_set_bytes" in output(run, "metrics")),
         say("A container can use more memory than it requested, as long as it stays below its limit.",
-            "컨테이너는 제한을 넘지 않는 한 요청한 것보다 많은 메모리를 쓸 수 있습니다.",
             focus.picture("resources", focus.pod(HUNGRY), "resource:memory")),
         Wait("the kernel kills it", _killed, MINUTE, aside=True),
         *seconds_pass(10),
         say("When the container hits its memory limit, the kernel kills it (OOMKilled). It is then restarted.",
-            "메모리가 제한에 닿으면 커널이 컨테이너를 종료합니다(OOMKilled). 그다음 다시 시작됩니다.",
             focus.picture("metrics", focus.pod(HUNGRY), "resource:memory", whole=True)),
         Expect("the busy one was not restarted",
                lambda run: dig(_status(run, BUSY), "containerStatuses", 0, "restartCount") == 0),
         say("A container that hits its CPU limit is throttled rather than killed.",
-            "CPU 제한에 닿은 컨테이너는 종료되지 않고 스로틀링될 뿐입니다.",
             focus.picture("resources", focus.pod(BUSY), "resource:cpu")),
         Do("apply a Pod that stays within its request", _apply_modest),
         Wait("it runs alone", lambda run: state.ready_pods(run, MODEST) and not _status(run, HUNGRY), aside=True),
@@ -110,7 +106,6 @@ SCENE = Scene(
         Expect("the nodes are Ready", lambda run: all(
             state.node_readiness(run, name) == "True" for name in state.workers(run))),
         say("The node runs low on memory. Priorities are equal, so the Pod that most exceeds its request is evicted.",
-            "노드의 메모리가 부족합니다. 우선순위가 같으면 kubelet은 요청을 가장 많이 초과한 Pod를 축출합니다.",
             focus.picture("resources", focus.noted_host("node"), focus.pod(MODEST), focus.pod(GREEDY),
                           "resource:memory")),
         Do("close the terminal", lambda run: terminal.close(run, *LINES)),

@@ -33,11 +33,10 @@ def _inside(aspect: str, *names: str) -> Show:
 
 SCENE = Scene(
     id="security-context",
-    title=localized("A container with fewer privileges", "권한을 줄인 컨테이너"),
+    title=localized("A container with fewer privileges"),
     text=localized(
         "A read-only root file system protects a container's programs from tampering. The server then needs volumes "
         "for the files it writes.",
-        "루트 파일 시스템을 읽기 전용으로 하면 침입자가 프로그램을 바꿀 수 없습니다. 서버가 쓸 곳은 볼륨으로 줍니다.",
     ),
     steps=(
         START,
@@ -47,7 +46,6 @@ SCENE = Scene(
         *_type("logs"),
         Expect("the log says why", lambda run: "Read-only file system" in output(run, "logs")),
         say("This nginx container cannot write to its root file system, so it crashes on startup.",
-            "루트 파일 시스템에 쓸 수 없는 nginx는 시작하자마자 비정상 종료됩니다.",
             _inside("files", STRICT)),
         Do("apply one with volumes for these folders", lambda run: run.actions.apply([_careful()])),
         Wait("it runs", lambda run: state.ready_pods(run, CAREFUL), MINUTE),
@@ -55,10 +53,8 @@ SCENE = Scene(
         Expect("the root is read-only, the volume is not", lambda run: all(
             words in output(run, "write") for words in ("groups=0(root),2000", "Read-only file system", "rwxrws"))),
         say("nginx runs once we mount volumes for the two directories it needs. Everything else stays read-only.",
-            "써야 하는 디렉터리 두 곳에 볼륨을 주면 실행됩니다. 나머지는 여전히 읽기 전용입니다.",
             _inside("files", CAREFUL)),
         say("The kubelet passes the security context to the runtime, which starts the container with those privileges.",
-            "kubelet이 보안 컨텍스트를 전달하면 런타임이 그 권한으로 컨테이너를 시작합니다.",
             _inside("rights", CAREFUL)),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),

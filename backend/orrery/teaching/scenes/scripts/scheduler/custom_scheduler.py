@@ -64,11 +64,10 @@ def _runs_in_its_pod(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="custom-scheduler",
-    title=localized("Your own scheduler", "나만의 스케줄러"),
+    title=localized("Your own scheduler"),
     text=localized(
         "kube-scheduler ignores Pods with a different schedulerName. We bind one such Pod by hand, then run a second "
         "scheduler.",
-        "schedulerName이 다르면 kube-scheduler는 배치하지 않습니다. 직접 바인딩하거나 두 번째 스케줄러에 맡깁니다.",
     ),
     steps=(
         START,
@@ -79,14 +78,12 @@ SCENE = Scene(
             run, SchedulingDecision, pod="default/handmade")),
         Expect("it is Pending", lambda run: not state.node_of(state.pods(run, "handmade")[0])),
         say("The Pod specifies a scheduler that is not running. kube-scheduler ignores the Pod, so it stays Pending.",
-            "Pod가 지정한 스케줄러가 실행 중이 아닙니다. kube-scheduler는 관여하지 않아 Pending으로 남습니다.",
             focus.picture("schedulers", focus.pod("handmade"))),
         Do("bind it", _bind),
         Wait("201 Created", lambda run: api.code(run, "binding") == 201),
         Wait("it is Ready", lambda run: state.ready_pods(run, "handmade")),
         Expect("on the chosen node", lambda run: state.node_of(state.pods(run, "handmade")[0]) == run.notes["node"]),
         say("Even a person can act as the scheduler: the admin posts a Binding, and the Pod runs on the chosen node.",
-            "사람도 스케줄러 역할을 할 수 있습니다. 관리자가 Binding을 보내면 Pod가 그 노드에서 실행됩니다.",
             focus.picture("schedulers", focus.pod("handmade"))),
         Do("apply the second scheduler", lambda run: run.actions.apply(second_scheduler.documents(CONFIGURATION))),
         Wait("it runs", lambda run: state.ready_pods(run, NAME), 60 * SECOND, aside=True),
@@ -95,7 +92,6 @@ SCENE = Scene(
         Expect("it decided about each, in its Pod", _runs_in_its_pod),
         Expect("all on one node", lambda run: len(dict.fromkeys(_nodes(run))) == 1),
         say("Now my-scheduler is running. It follows its own rules and packs all three Pods onto one node.",
-            "이제 my-scheduler가 실행되어 자기 규칙대로 배치합니다. Pod 셋을 모두 한 노드에 모읍니다.",
             focus.picture("schedulers", *map(focus.pods, PACKED))),
     ),
 )

@@ -69,12 +69,10 @@ def _why(run: SceneRun) -> str:
 
 SCENE = Scene(
     id="extender",
-    title=localized("A scheduler extender", "스케줄러 익스텐더"),
+    title=localized("A scheduler extender"),
     text=localized(
         "An extender is a custom HTTP server that the scheduler consults when choosing a node. If it does not "
         "respond, Pods stay Pending.",
-        "익스텐더는 스케줄러가 노드를 고를 때 호출하는 별도의 HTTP 서버입니다. 응답하지 않으면 Pod가 Pending으로 "
-        "남습니다.",
     ),
     steps=(
         Do("label the nodes", _label),
@@ -90,7 +88,6 @@ SCENE = Scene(
         Expect("for the extender refused all others", lambda run: len(_refused_by_extender(run)) == len(
             state.workers(run)) - 1),
         say('The scheduler calls an extender over HTTP. This extender accepts only nodes labelled "cool".',
-            "스케줄러가 HTTP로 익스텐더에 묻습니다. 이 익스텐더는 cool 레이블이 있는 노드만 허용합니다.",
             focus.picture("schedulers", focus.pod("first"), f"label:{COOL}")),
         Do("delete it", lambda run: run.actions.delete("pods", "default", EXTENDER)),
         Wait("it is gone", lambda run: state.stored(run, PODS, EXTENDER) is None),
@@ -98,13 +95,11 @@ SCENE = Scene(
         Wait("it stays Pending, with a reason", _why),
         Expect("which has the extender's address", lambda run: _url(run) in _why(run)),
         say("The extender stops responding, so the next Pod stays Pending.",
-            "익스텐더가 응답하지 않으면 다음 Pod는 Pending으로 남습니다.",
             focus.picture("schedulers", focus.pod("second"))),
         Do("run it again", _run_extender),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, "second"), 120 * SECOND),
         Wait("and so is the extender", lambda run: state.ready_pods(run, EXTENDER)),
         say('The extender is back, and the waiting Pod also goes to the node labelled "cool".',
-            "익스텐더가 다시 실행되자 기다리던 Pod도 cool 노드에 배치됩니다.",
             focus.picture("placement", "namespace:default", f"label:{COOL}")),
     ),
 )

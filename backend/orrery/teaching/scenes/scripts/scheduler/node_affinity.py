@@ -50,27 +50,21 @@ def _preferred_scored(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="node-affinity",
-    title=localized("Node affinity", "노드 어피니티"),
-    text=localized(
-        "A required rule filters out the nodes in other zones. A preferred rule raises a node's score.",
-        "required는 필터로 다른 존의 노드를 빼고, preferred는 점수로 한 노드를 앞세웁니다.",
-    ),
+    title=localized("Node affinity"),
+    text=localized("A required rule filters out the nodes in other zones. A preferred rule raises a node's score."),
     steps=(
         START,
         Do("apply a Pod with node affinity", _choose),
         Wait("it is placed", lambda run: _node(run)),
         Expect("nodes of other zones were filtered out", _others_refused),
         say("A required rule acts as a filter: nodes in the other zone are excluded.",
-            "필수(required) 규칙은 필터입니다. 다른 존의 노드는 제외됩니다.",
             focus.picture("placement", focus.pod("choosy"), "show:filters")),
         Expect("the preferred node got the points", _preferred_scored),
         say("A preferred rule affects the score: the matching node gets extra points and wins.",
-            "선호(preferred) 규칙은 점수입니다. 선호하는 노드가 점수를 더 받아 선택됩니다.",
             focus.picture("decision", focus.pod("choosy"), "step:choice")),
         Expect("it is on the preferred node", lambda run: _node(run) == run.notes["last"]),
         Wait("it is Ready", lambda run: state.ready_pods(run, "choosy")),
         say("The Pod runs in the required zone, on its preferred node.",
-            "Pod는 필수 조건인 존 안의, 선호하는 노드에서 실행됩니다.",
             focus.picture("placement", focus.pod("choosy"))),
     ),
 )

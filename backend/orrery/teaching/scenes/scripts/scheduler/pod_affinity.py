@@ -74,11 +74,10 @@ _LONERS = focus.picture("placement", focus.pods("loner"))
 
 SCENE = Scene(
     id="pod-affinity",
-    title=localized("Keeping Pods together or apart", "Pod를 가까이, 또는 따로"),
+    title=localized("Keeping Pods together or apart"),
     text=localized(
         "Affinity keeps Pods together, and anti-affinity keeps them apart. Anti-affinity can even block a new Pod "
         "that has no rules of its own.",
-        "어피니티는 Pod를 가까이 두고, 안티어피니티는 떼어 놓습니다. 규칙이 없는 새 Pod도 막힐 수 있습니다.",
     ),
     steps=(
         Do("run a cache", lambda run: run.actions.apply([manifests.pod("cache")])),
@@ -88,7 +87,6 @@ SCENE = Scene(
         Wait("it has a node", lambda run: _zone(run, "client")),
         Expect("it is in the same zone", lambda run: _zone(run, "client") == _zone(run, "cache")),
         say("Affinity: the client must be near the cache, so only nodes in the cache's zone qualify.",
-            "어피니티: client는 cache 가까이 있어야 하므로 cache와 같은 존의 노드만 가능합니다.",
             focus.picture("placement", focus.pod("client"), focus.pod("cache"), "show:filters")),
         Do("apply Pods that want to be apart", _apart),
         Wait("each worker has one", _one_each),
@@ -97,14 +95,12 @@ SCENE = Scene(
         Expect("anti-affinity kept it off",
                lambda run: "didn't match pod anti-affinity rules" in _refused(run)),
         say("Anti-affinity: these Pods avoid each other. Each node takes one Pod, so the last Pod has to wait.",
-            "안티어피니티: 서로를 피하는 Pod는 노드마다 하나만 들어갑니다. 남은 하나는 갈 곳이 없습니다.",
             _LONERS),
         Do("delete one", _one_goes),
         Wait("each worker has one again", lambda run: _one_each(run) and len(state.pods(run, "loner")) == len(
             state.workers(run)) and not state.stored(run, PODS, run.notes["gone"])),
         Wait("they are Ready", _all_are_ready),
-        say("One Pod is deleted, and the waiting Pod takes its place.",
-            "Pod 하나가 삭제되자 기다리던 Pod가 그 자리에 배치됩니다.", _LONERS),
+        say("One Pod is deleted, and the waiting Pod takes its place.", _LONERS),
         Do("apply a Pod without a rule", _newcomer),
         Wait("it is refused", lambda run: _refused(run, "newcomer")),
         Expect("it has no rule itself", lambda run: "affinity" not in (
@@ -112,7 +108,6 @@ SCENE = Scene(
         Expect("the rules of those that run keep it out", lambda run: (
             f"{len(state.workers(run))} node(s) didn't satisfy existing pods anti-affinity rules"
             in _refused(run, "newcomer"))),
-        say("The new Pod has no rules of its own. It is blocked by other Pods' rules, which match its label.",
-            "newcomer에는 규칙이 없습니다. 그러나 레이블이 같아서 기존 Pod의 규칙에 막힙니다.", _LONERS),
+        say("The new Pod has no rules of its own. It is blocked by other Pods' rules, which match its label.", _LONERS),
     ),
 )

@@ -72,12 +72,10 @@ def _chose_least(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="preemption",
-    title=localized("Preemption: making room for a Pod", "선점: 자리를 비켜 주는 Pod"),
+    title=localized("Preemption: making room for a Pod"),
     text=localized(
         "When there is no room, a high-priority Pod displaces a low-priority one. Pods with a disruption budget are "
         "spared if possible.",
-        "자리가 없으면 우선순위가 높은 Pod가 낮은 Pod를 밀어냅니다. PodDisruptionBudget이 보호하는 Pod는 되도록 "
-        "피합니다.",
     ),
     steps=(
         Do("make the classes", lambda run: run.actions.apply([
@@ -89,7 +87,6 @@ SCENE = Scene(
         Do("protect one", _protect),
         Wait("it is protected", _protects),
         say("Low-priority Pods take up most of each worker's CPU. A PodDisruptionBudget protects one of them.",
-            "우선순위가 낮은 Pod가 워커마다 CPU 대부분을 차지합니다. 하나는 PodDisruptionBudget이 보호합니다.",
             focus.picture("placement", "namespace:default", "show:cpu")),
         Do("apply the urgent Pod", _come),
         Wait("the scheduler has chosen a victim", _preemption),
@@ -99,7 +96,6 @@ SCENE = Scene(
             (found := _preemption(run)) is not None and _nominated(run) == found.node)),
         Wait("the victim is terminating", lambda run: _is_marked(run) or not _victim(run)),
         say("There is no room for a high-priority Pod. The scheduler evicts a Pod that has no disruption budget.",
-            "우선순위가 높은 Pod의 자리가 없습니다. 스케줄러는 PDB가 보호하지 않는 Pod를 축출합니다.",
             focus.picture("placement", "namespace:default")),
         Wait("an Event says so", lambda run: (found := _preemption(run)) and state.events_about(
             run, found.victims[0].pod.partition("/")[2], "Preempted")),
@@ -109,7 +105,6 @@ SCENE = Scene(
         Expect("no other Pod was evicted",
                lambda run: len(state.ready_pods(run, full_nodes.FILLER)) == len(state.workers(run)) - 1),
         say("The evicted Pod is gone, and the high-priority Pod runs in its place.",
-            "축출된 Pod가 사라지고, 우선순위가 높은 Pod가 그 자리에서 실행됩니다.",
             focus.picture("placement", "namespace:default")),
     ),
 )

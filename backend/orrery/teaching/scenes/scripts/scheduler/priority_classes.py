@@ -1,6 +1,6 @@
 """PriorityClasses, and how they order the scheduler's queue."""
 
-from orrery.kernel import MINUTE, SECOND, localized
+from orrery.kernel import MINUTE, SECOND, localized, localized_as
 from orrery.machinery.objects import dig
 from orrery.machinery.priorities import SYSTEM_CLASSES
 from orrery.machinery.resources import PODS, PRIORITYCLASSES
@@ -42,11 +42,10 @@ def _order(run: SceneRun) -> list[str]:
 
 SCENE = Scene(
     id="priority-classes",
-    title=localized("Priority classes", "PriorityClass와 우선순위"),
+    title=localized_as("title of a scene", "Priority classes"),
     text=localized(
         "A PriorityClass gives a name to a priority value. That value determines which Pod in the queue is scheduled "
         "first.",
-        "PriorityClass는 숫자에 붙인 이름입니다. 큐에서 어느 Pod를 먼저 배치할지 정합니다.",
     ),
     steps=(
         Expect("the system's are there",
@@ -65,7 +64,6 @@ SCENE = Scene(
             full_nodes.pod_requesting(FIRST, full_nodes.too_large_m(run), LOW)])),
         Wait("it waits", lambda run: state.why_pending(run, FIRST)),
         say("All workers are full, so a Pod with priority 10 waits in the queue.",
-            "워커가 모두 차 있어서 우선순위가 10인 Pod가 큐에서 기다립니다.",
             focus.picture("placement", "namespace:default")),
         Do("apply the second", lambda run: run.actions.apply([
             full_nodes.pod_requesting(LATER, full_nodes.too_large_m(run), PATIENT)])),
@@ -77,14 +75,12 @@ SCENE = Scene(
                lambda run: (_priority(run, FIRST), _priority(run, LATER)) == (10, 1000)),
         Expect("it preempts no Pod", lambda run: "preemptionPolicy=Never" in state.why_pending(run, LATER)),
         say("A second Pod gets priority 1000 from its PriorityClass and moves to the front of the queue.",
-            "나중에 온 Pod가 PriorityClass에서 우선순위 1000을 받아 큐의 맨 앞에 섭니다.",
             focus.picture("placement", "namespace:default", "show:queue")),
         Do("make room", _make_room),
         Wait("the later one is Ready", lambda run: state.ready_pods(run, LATER), 2 * MINUTE),
         Expect("it was tried first", lambda run: _order(run)[0] == LATER),
         Expect("the first one still waits", lambda run: state.why_pending(run, FIRST)),
         say("Room opens up for one Pod. The higher-priority Pod is scheduled first, despite arriving later.",
-            "자리가 하나 나자, 나중에 왔어도 우선순위가 높은 Pod가 먼저 배치됩니다.",
             focus.picture("placement", "namespace:default")),
     ),
 )

@@ -54,10 +54,9 @@ def _refused_by(run: SceneRun, name: str) -> list[str]:
 
 SCENE = Scene(
     id="scheduler-plugin",
-    title=localized("A scheduler plugin", "스케줄러 플러그인"),
+    title=localized("A scheduler plugin"),
     text=localized(
         'This cluster\'s scheduler has a plugin written in Python, which keeps Pods off nodes labelled "resting".',
-        "이 클러스터의 스케줄러에는 파이썬으로 쓴 플러그인이 있습니다. '쉬는 중'인 노드에는 Pod를 보내지 않습니다.",
     ),
     config=_config,
     steps=(
@@ -71,14 +70,12 @@ SCENE = Scene(
                lambda run: set(_refused_by(run, "sleepless")) == {"QuietNodes"}),
         say('The custom QuietNodes plugin rejects nodes labelled "resting". Every node has the label, so the Pod '
             "waits.",
-            "직접 만든 플러그인 QuietNodes는 resting 레이블이 있는 노드를 거부합니다. 모두 거부되어 Pod가 기다립니다.",
             focus.picture("schedulers", focus.pod("sleepless"), f"label:{LABEL}")),
         Do("remove the label from one worker", lambda run: _type(run, "wake", state.workers(run)[0], f"{LABEL}-")),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, "sleepless")),
         Expect("on the node without the label", lambda run: state.node_of(
             state.pods(run, "sleepless")[0]) == state.workers(run)[0]),
         say("The label is removed from one node, and the waiting Pod is placed there.",
-            "한 노드의 레이블을 지우자 기다리던 Pod가 그 노드에 배치됩니다.",
             focus.picture("placement", focus.pod("sleepless"), f"label:{LABEL}")),
         Do("apply a Pod on which the plugin fails", lambda run: _apply(run, "unlucky")),
         Do("apply a Pod on which it works", lambda run: _apply(run, "usual")),
@@ -86,7 +83,6 @@ SCENE = Scene(
         Wait("the other waits, with a reason", lambda run: state.why_pending(run, "unlucky")),
         Expect("which names the plugin", lambda run: "QuietNodes" in state.why_pending(run, "unlucky")),
         say("The plugin returns an error for one Pod. That Pod has to wait, but the other is scheduled normally.",
-            "플러그인이 한 Pod에서 오류를 냅니다. 그 Pod만 기다리고 다른 Pod는 배치됩니다.",
             focus.picture("schedulers", focus.pod("unlucky"), focus.pod("usual"))),
     ),
 )

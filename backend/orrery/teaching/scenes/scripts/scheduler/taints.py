@@ -42,11 +42,10 @@ def _refused_by_taints(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="taints",
-    title=localized("Taints and tolerations", "테인트와 톨러레이션"),
+    title=localized("Taints and tolerations"),
     text=localized(
         "When every worker is tainted, an ordinary Pod has nowhere to go. Only Pods that tolerate the taint can be "
         "scheduled.",
-        "모든 워커에 테인트를 걸면 보통 Pod는 갈 곳이 없습니다. 톨러레이션이 있는 Pod만 들어갑니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, SchedulingDecision)),
@@ -59,20 +58,17 @@ SCENE = Scene(
         Expect("every node was refused by TaintToleration", _refused_by_taints),
         Wait("an Event says so", lambda run: state.events_about(run, "plain", "FailedScheduling")),
         say("Every worker has a taint, so an ordinary Pod cannot be scheduled on any of them.",
-            "모든 워커에 테인트가 있어서 보통 Pod는 어디에도 배치되지 않습니다.",
             focus.picture("placement", focus.pod("plain"))),
         Do("apply a tolerant Pod",
            lambda run: run.actions.apply([manifests.pod("tolerant", tolerations=[TOLERATION])])),
         Wait("it is Ready", lambda run: state.ready_pods(run, "tolerant")),
         Expect("the ordinary one still waits", lambda run: not state.node_of(state.pods(run, "plain")[0])),
         say("A Pod that tolerates the taint runs on a tainted node. The ordinary Pod is still waiting.",
-            "톨러레이션이 있는 Pod는 테인트가 있는 노드에서도 실행됩니다. 보통 Pod는 계속 기다립니다.",
             focus.picture("placement", focus.pod("plain"), focus.pod("tolerant"))),
         Do("remove the taints", lambda run: _taint_all(run, False)),
         Wait("they are gone", lambda run: _are_tainted(run, False)),
         Wait("the ordinary Pod is Ready", lambda run: state.ready_pods(run, "plain")),
         say("The taints are removed, and the waiting Pod is scheduled.",
-            "테인트를 지우자 기다리던 Pod가 노드에 배치됩니다.",
             focus.picture("placement", focus.pod("plain"), focus.pod("tolerant"))),
     ),
 )

@@ -67,18 +67,16 @@ _ZONES = focus.picture("placement", focus.pods("even"))
 
 SCENE = Scene(
     id="topology-spread",
-    title=localized("Spreading Pods evenly", "고르게 펼치기"),
+    title=localized("Spreading Pods evenly"),
     text=localized(
         "Pod counts must not differ between zones by more than maxSkew. A Pod that would break this rule has to wait.",
-        "존마다 Pod 수가 maxSkew보다 많이 차이 나지 않게 합니다. 지킬 수 없으면 Pod가 기다립니다.",
     ),
     steps=(
         START,
         Do("apply four Pods", _begin),
         Wait("all are Ready", lambda run: len(state.ready_pods(run, "even")) == len(NAMES)),
         Expect("the zones have as many each", lambda run: len({*_counts(run).values()}) == 1),
-        say("With maxSkew: 1, zones can differ by at most one Pod. Four Pods are split evenly, two per zone.",
-            "maxSkew가 1이면 존 사이의 Pod 수 차이는 하나까지입니다. Pod 넷이 둘씩 나뉩니다.", _ZONES),
+        say("With maxSkew: 1, zones can differ by at most one Pod. Four Pods are split evenly, two per zone.", _ZONES),
         Do("close a zone", _close_a_zone),
         Wait("it is closed", _is_closed),
         Do("apply a fifth Pod", lambda run: run.actions.apply([_even(LATE)])),
@@ -86,11 +84,10 @@ SCENE = Scene(
         Expect("the spread forbids the open zone",
                lambda run: "didn't match pod topology spread constraints" in _why(run)),
         say("One zone is cordoned and loses a Pod. The other zone is at the maxSkew limit, so a new Pod must wait.",
-            "Pod가 줄어든 존은 cordon되었습니다. 다른 존에 가면 차이가 둘이 되므로 새 Pod는 기다립니다.", _ZONES),
+            _ZONES),
         Do("open the zone", _open),
         Wait("the zones have as many each again",
              lambda run: len(state.ready_pods(run, "even")) == 4 and len({*_counts(run).values()}) == 1),
-        say("The nodes are uncordoned, and the waiting Pod goes to the zone with fewer Pods.",
-            "cordon을 풀자 기다리던 Pod가 하나 모자라던 존에 배치됩니다.", _ZONES),
+        say("The nodes are uncordoned, and the waiting Pod goes to the zone with fewer Pods.", _ZONES),
     ),
 )

@@ -33,11 +33,10 @@ def _changed_by_admission(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="admission",
-    title=localized("Validation and admission", "검증과 승인 제어"),
+    title=localized("Validation and admission"),
     text=localized(
         "We submit a Pod three times. The first attempt fails validation, and the second is rejected by an admission "
         "plugin. The third time, the Pod is stored with its defaults filled in.",
-        "같은 Pod를 세 번 보냅니다. 검증과 승인이 두 번 거부하고, 마지막에는 빈 필드를 채워 저장합니다.",
     ),
     steps=(
         Do("listen to the verdicts", lambda run: trace.listen(run, RequestAuthorized)),
@@ -46,15 +45,11 @@ SCENE = Scene(
         Wait("422 Invalid", lambda run: api.code(run, "bad") == 422),
         Expect("it names the field", lambda run: "spec.containers[0].ports[0].containerPort"
                in api.answer(run, "bad").body["message"]),
-        say("Validation checks every field. It rejects a Pod that specifies port 99999.",
-            "유효성 검사는 모든 필드를 확인합니다. 포트가 99999인 Pod는 거부됩니다.",
-            _STAGES),
+        say("Validation checks every field. It rejects a Pod that specifies port 99999.", _STAGES),
         Do("send a Pod of an unknown priority class", _unknown_class),
         Wait("403 Forbidden", lambda run: api.code(run, "vip") == 403),
         Expect("nothing was stored", lambda run: state.stored(run, PODS, "guest") is None),
-        say("The Priority admission plugin rejects a Pod whose PriorityClass does not exist.",
-            "없는 PriorityClass를 쓰는 Pod는 승인 플러그인 Priority가 거부합니다.",
-            _STAGES),
+        say("The Priority admission plugin rejects a Pod whose PriorityClass does not exist.", _STAGES),
         Do("send a good Pod", lambda run: api.send(run, "good", "POST", ALL, manifests.pod("guest"))),
         Wait("201 Created", lambda run: api.code(run, "good") == 201),
         Expect("the service account was filled in", lambda run: dig(
@@ -63,7 +58,6 @@ SCENE = Scene(
         Expect("tolerations were added", lambda run: "node.kubernetes.io/unreachable" in _tolerated(run)),
         Expect("admission said that it changed the Pod", _changed_by_admission),
         say("A valid Pod is accepted. Mutating admission adds a ServiceAccount, a priority and tolerations to it.",
-            "올바른 Pod는 변형 승인이 ServiceAccount, 우선순위, 톨러레이션을 채운 뒤 생성됩니다.",
             _STAGES),
     ),
 )

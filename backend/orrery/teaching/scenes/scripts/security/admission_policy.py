@@ -63,11 +63,10 @@ def _is_bound(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="admission-policy",
-    title=localized("Policies in CEL", "CEL로 쓴 정책"),
+    title=localized("Policies in CEL"),
     text=localized(
         "A ValidatingAdmissionPolicy defines rules as CEL expressions. The API server evaluates them itself, without "
         "a webhook.",
-        "ValidatingAdmissionPolicy는 CEL 식으로 쓴 규칙입니다. 웹훅 없이 API 서버가 직접 평가합니다.",
     ),
     steps=(
         Do("create the policy", lambda run: run.actions.apply([manifests.namespace(PRODUCTION), _policy()])),
@@ -77,7 +76,6 @@ SCENE = Scene(
         *_try("nginx:latest", PRODUCTION),
         Expect("it is accepted", lambda run: api.code(run, PRODUCTION) == 201),
         say("A policy forbids the :latest tag. It has no effect without a binding, so the Pod is admitted.",
-            "정책이 latest 태그를 금지합니다. 하지만 바인딩이 없으면 효과가 없어 Pod가 통과합니다.",
             focus.picture("admission", POLICY, _request(PRODUCTION))),
         Do("create the binding", lambda run: run.actions.apply([_binding()])),
         Wait("it is bound", _is_bound, aside=True),
@@ -85,14 +83,12 @@ SCENE = Scene(
         Expect("it is refused",
                lambda run: "denied request: name a version" in api.answer(run, PRODUCTION).body["message"]),
         say("A binding applies the policy to the production namespace. The API server now rejects nginx:latest there.",
-            "바인딩이 정책을 production에 적용합니다. 이제 API 서버가 직접 nginx:latest를 거부합니다.",
             focus.picture("admission", POLICY, _request(PRODUCTION), focus.step("validating admission"))),
         *_try("nginx:1.27", PRODUCTION),
         *_try("nginx:latest", "default"),
         Expect("a version is accepted", lambda run: api.code(run, PRODUCTION) == 201),
         Expect("another namespace is free", lambda run: api.code(run, "default") == 201),
         say("An image with a version tag is allowed in production. Other namespaces can still use :latest.",
-            "버전을 적은 이미지는 production에서도 통과합니다. 다른 네임스페이스에서는 latest도 통과합니다.",
             focus.picture("admission", _request(PRODUCTION), _request("default"))),
     ),
 )

@@ -63,12 +63,10 @@ def _delete_configurations(run: SceneRun) -> None:
 
 SCENE = Scene(
     id="admission-webhook",
-    title=localized("Admission webhooks", "승인 웹훅"),
+    title=localized("Admission webhooks"),
     text=localized(
         "The API server consults your program before storing an object. By default, the write fails if your program "
         "is down.",
-        "API 서버가 오브젝트를 저장하기 전에 여러분의 프로그램에 묻습니다. 기본 설정에서는 프로그램이 멈추면 그 "
-        "쓰기도 실패합니다.",
     ),
     steps=(
         Do("run the webhook", lambda run: run.actions.apply(_server())),
@@ -80,13 +78,11 @@ SCENE = Scene(
         Wait("it is answered", lambda run: api.code(run, "cart")),
         Expect("it refuses one replica", lambda run: f"denied the request: {MESSAGE}" in _message(run)),
         say("The API server sends each new Deployment to a webhook, which requires more than one replica.",
-            "API 서버가 새 Deployment마다 웹훅에 묻습니다. 이 웹훅은 레플리카가 하나면 거부합니다.",
             _stages("mutating admission")),
         _create("shop", replicas=2),
         Wait("it is created", lambda run: api.code(run, "shop") == 201),
         Expect("with the webhook's label", lambda run: labels_of(api.answer(run, "shop").body).get("checked") == "yes"),
         say("This Deployment has two replicas. The mutating webhook labels it, and the validating webhook accepts it.",
-            "레플리카가 둘이면 변형 웹훅이 레이블을 추가하고, 검증 웹훅이 그 결과를 허용합니다.",
             _stages("validating admission")),
         Do("delete the webhook's Pod", lambda run: run.actions.delete("pods", "default", NAME)),
         Wait("it is gone", lambda run: state.stored(run, PODS, NAME) is None, aside=True),
@@ -94,7 +90,6 @@ SCENE = Scene(
         Wait("it is answered", lambda run: api.code(run, "cart")),
         Expect("the write fails", lambda run: "failed calling webhook" in _message(run)),
         say("The webhook is down. With failurePolicy: Fail, even a valid Deployment cannot be created.",
-            "웹훅이 멈췄습니다. failurePolicy가 Fail이면 올바른 Deployment도 만들 수 없습니다.",
             _stages("mutating admission")),
         Do("remove the webhook", _delete_configurations),
         Wait("it is removed", lambda run: not any(state.stored(run, kind, NAME) for kind in CONFIGURATIONS),
@@ -102,7 +97,6 @@ SCENE = Scene(
         _create("cart", replicas=1),
         Wait("the write succeeds", lambda run: api.code(run, "cart") == 201),
         say("Deleting the webhook's configuration stops the calls. A single-replica Deployment is now accepted.",
-            "웹훅 설정을 지우면 웹훅을 호출하지 않으므로, 레플리카가 하나여도 통과합니다.",
             _stages("mutating admission")),
     ),
 )

@@ -33,11 +33,8 @@ def _chain(host: str) -> Show:
 
 SCENE = Scene(
     id="always",
-    title=localized("Allow all or deny all", "전부 허용, 전부 거부"),
-    text=localized(
-        "AlwaysAllow and AlwaysDeny decide without looking at the request. They are meant for testing.",
-        "AlwaysAllow와 AlwaysDeny는 요청을 보지 않고 답합니다. 테스트용입니다.",
-    ),
+    title=localized("Allow all or deny all"),
+    text=localized("AlwaysAllow and AlwaysDeny decide without looking at the request. They are meant for testing."),
     config=_config,
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
@@ -45,18 +42,15 @@ SCENE = Scene(
         *_type("cp-1"),
         Expect("RBAC refuses", lambda run: "forbidden" in output(run, "cp-1")),
         say("An account with no Role requests Secrets. No RBAC rule allows this, so the response is 403.",
-            "Role이 없는 계정이 Secret을 요청합니다. RBAC에 규칙이 없어 403으로 답합니다.",
             _chain("cp-1")),
         *_type("cp-2"),
         Expect("AlwaysAllow allows it", lambda run: '"SecretList"' in output(run, "cp-2")),
         Expect("without a reason", lambda run: _judged_by(run, "cp-2") == "allowed by AlwaysAllow"),
         say("With AlwaysAllow, the same account can read every Secret. Never use this mode in a real cluster.",
-            "AlwaysAllow에서는 같은 계정이 모든 Secret을 받습니다. 실제 클러스터에서는 쓰면 안 됩니다.",
             _chain("cp-2")),
         *_type("cp-3"),
         Expect("AlwaysDeny refuses", lambda run: "Everything is forbidden." in output(run, "cp-3")),
         say("AlwaysDeny allows nothing. Here it is the last authorizer, so it sees only the requests not yet allowed.",
-            "AlwaysDeny는 아무것도 허용하지 않습니다. 여기서는 앞에서 허용되지 않은 요청을 마지막에 받습니다.",
             _chain("cp-3")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),

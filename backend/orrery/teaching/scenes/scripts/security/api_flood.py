@@ -89,12 +89,10 @@ def _second_flood(run: SceneRun) -> SceneFocus:
 
 SCENE = Scene(
     id="api-flood",
-    title=localized("A flood of requests", "요청이 쏟아질 때"),
+    title=localized("A flood of requests"),
     text=localized(
         "One program sends too many requests. API Priority and Fairness keeps the API server responsive for other "
         "clients.",
-        "한 프로그램이 요청을 너무 많이 보냅니다. 우선순위와 공정성(APF) 덕분에 다른 클라이언트는 제때 응답을 "
-        "받습니다.",
     ),
     config=_config,
     steps=(
@@ -105,14 +103,12 @@ SCENE = Scene(
         Do("flood an API server", _flood),
         Wait("most of the flood is queued", lambda run: len(trace.events(run, RequestQueued)) > FLOOD * 3 // 4),
         say("A faulty crawler floods the API server. Its priority level has only a few seats, so most requests wait.",
-            "고장 난 crawler가 요청을 쏟아냅니다. 우선순위 레벨의 자리가 적어 대부분 대기합니다.",
             focus.picture("priority-levels", f"user:{CRAWLER[0]}")),
         Do("the shop asks", _ask_as_shop),
         Wait("the shop is answered", lambda run: api.code(run, "shop")),
         Expect("it may list Pods", lambda run: api.code(run, "shop") == 200),
         Expect("most of the flood still waits", lambda run: len(_codes(run)) < FLOOD // 2),
         say("Each client has its own queues, so the shop's request is served ahead of the crawler's earlier ones.",
-            "shop은 나중에 요청했지만 crawler보다 먼저 응답을 받습니다. 큐가 따로 있기 때문입니다.",
             focus.picture("priority-levels", *USERS, whole=True)),
         Wait("the flood is answered", lambda run: len(_codes(run)) == FLOOD, aside=True),
         Expect("nothing was lost", lambda run: set(_codes(run)) == {200}),
@@ -125,7 +121,6 @@ SCENE = Scene(
         Expect("most were rejected", lambda run: _codes(run).count(429) > FLOOD // 2),
         Expect("the shop was not", lambda run: api.code(run, "shop") == 200),
         say("The crawler is moved to a level with no queues. Its excess requests now fail immediately with 429.",
-            "crawler를 큐가 없는 별도 레벨에 넣으면, 넘치는 요청은 바로 429로 거부됩니다.",
             _second_flood),
     ),
 )

@@ -52,11 +52,10 @@ def _is_allowed(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="authorizers",
-    title=localized("Who decides?", "누가 판정하는가"),
+    title=localized("Who decides?"),
     text=localized(
         "The API server consults several authorizers in turn. The first one to allow or deny the request has the "
         "final say.",
-        "API 서버는 여러 권한 부여 방식에 차례로 묻습니다. 먼저 의견을 낸 쪽이 결정합니다.",
     ),
     config=_config,
     steps=(
@@ -65,19 +64,16 @@ SCENE = Scene(
         Wait("an answer", lambda run: api.code(run, "jane")),
         Expect("jane may list Pods", lambda run: api.code(run, "jane") == 200),
         say("Authorizers are consulted in turn. RBAC has no rule for jane, but the ABAC policy file grants her access.",
-            "권한 부여 방식에 차례로 묻습니다. RBAC에는 규칙이 없지만 정책 파일(ABAC)이 jane을 허용합니다.",
             _chain("jane")),
         _ask("june", JUNE),
         Wait("an answer", lambda run: api.code(run, "june")),
         Expect("june may not", lambda run: api.code(run, "june") == 500),
         say("No authorizer allows june's request. The last in line is a webhook that is down, so the request fails.",
-            "아무도 june을 허용하지 않고, 마지막 순서인 웹훅은 응답이 없습니다. 요청은 실패합니다.",
             _chain("june")),
         Do("start the webhook", _deploy),
         Wait("its Pod is ready", lambda run: state.ready_pods(run, WEBHOOK), 120 * SECOND, aside=True),
         Wait("june may list Pods", _is_allowed, 120 * SECOND, aside=True),
         say("Now the webhook is running and allows june's request. Approval from one authorizer is enough.",
-            "이제 웹훅이 실행되어 june을 허용합니다. 하나만 허용해도 충분합니다.",
             _chain("june")),
     ),
 )

@@ -43,11 +43,10 @@ def _ask(run: SceneRun) -> None:
 
 SCENE = Scene(
     id="certificate-request",
-    title=localized("A certificate for a new user", "새 사용자의 인증서"),
+    title=localized("A certificate for a new user"),
     text=localized(
         "Kubernetes has no user database. A user can prove their identity with a certificate signed by the cluster's "
         "certificate authority.",
-        "쿠버네티스에는 사용자 목록이 없습니다. 클러스터의 인증 기관이 서명한 인증서에 적힌 이름이 곧 사용자입니다.",
     ),
     steps=(
         START,
@@ -55,23 +54,19 @@ SCENE = Scene(
         Wait("it is stored", _stored),
         Expect("it waits for approval", lambda run: condition_text(_stored(run)) == "Pending"),
         say("Jane requests a certificate with her name and group. It is not signed until someone approves the request.",
-            "Jane이 이름과 그룹을 적어 인증서를 요청합니다. 승인되기 전에는 서명하지 않습니다.",
             focus.picture("certificates", f"csr:{NAME}")),
         *_type("approve"),
         Wait("the certificate is issued", lambda run: condition_text(_stored(run)) == "Approved,Issued"),
         Expect("it names the user and the group",
                lambda run: _certificate(run).subject == x509.CertificateSubject(NAME, ("developers",))),
         say("After approval, the cluster's certificate authority signs her certificate, which is valid for an hour.",
-            "승인되면 클러스터의 인증 기관이 인증서에 서명합니다. 한 시간 동안 유효합니다.",
             focus.picture("certificates", f"csr:{NAME}")),
         Do("ask with the certificate", _ask),
         Wait("it is answered", lambda run: api.code(run, "jane")),
         say("The API server verifies the signature and reads her name and group from the certificate.",
-            "API 서버는 서명을 확인한 뒤, 인증서에 적힌 이름과 그룹을 그대로 씁니다.",
             focus.picture("authentication", judged.request(user=NAME), focus.step("authentication"))),
         Expect("no role allows it", lambda run: api.code(run, "jane") == 403),
         say("A certificate only proves who she is. Without a RoleBinding, her request is still forbidden.",
-            "인증서는 누구인지만 증명합니다. RoleBinding이 없으면 요청은 여전히 거부됩니다.",
             focus.picture("access", judged.request(user=NAME, earlier=True))),
         Do("close the terminal", lambda run: terminal.close(run, "approve")),
     ),

@@ -29,12 +29,10 @@ def _last(run: SceneRun) -> TlsHandshake:
 
 SCENE = Scene(
     id="cipher-policy",
-    title=localized("Cipher policy", "암호화 스위트 정책"),
+    title=localized("Cipher policy"),
     text=localized(
         "--tls-min-version and --tls-cipher-suites control what a server accepts. A client that cannot meet these "
         "requirements fails to connect.",
-        "--tls-min-version과 --tls-cipher-suites로 서버가 받아들일 것을 정합니다. 맞는 것이 없는 클라이언트는 "
-        "실패합니다.",
     ),
     config=_config,
     steps=(
@@ -43,18 +41,15 @@ SCENE = Scene(
         *_type("new"),
         Expect("TLS 1.3 is chosen", lambda run: output(run, "new") == "ok" and _last(run).version == "TLS 1.3"),
         say("The client and server use the newest version they both support: TLS 1.3, which has its own cipher suites.",
-            "양쪽이 모두 아는 가장 새 버전을 씁니다. TLS 1.3에는 전용 암호화 스위트가 있습니다.",
             _AGREEMENT),
         *_type("old"),
         Expect("the only suite is chosen", lambda run: _last(run).cipher == ONLY),
         say("An older client supports only TLS 1.2. It offers many suites, but this server accepts just one of them.",
-            "오래된 클라이언트는 TLS 1.2까지만 압니다. 제시한 여러 스위트 중 서버는 하나만 허용합니다.",
             _AGREEMENT),
         *_type("weak"),
         Expect("the handshake fails", lambda run: "alert handshake failure" in output(run, "weak")),
         Expect("the log says why", lambda run: "no cipher suite supported" in _last(run).refused),
         say("This client offers only a weak suite. The two sides have no suite in common, so the handshake fails.",
-            "이 클라이언트는 약한 스위트만 제시합니다. 공통된 스위트가 없어 연결되지 않습니다.",
             _AGREEMENT),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),

@@ -75,11 +75,10 @@ def _authentication(*users: str) -> Show:
 
 SCENE = Scene(
     id="identity-providers",
-    title=localized("External users", "외부 사용자 인증"),
+    title=localized("External users"),
     text=localized(
         "Most companies already have a user directory. The API server can authenticate those users through OpenID "
         "Connect, a webhook or a proxy.",
-        "회사에는 이미 사용자 목록이 있습니다. API 서버는 OpenID Connect, 웹훅, 프록시로 그 사용자를 받아들입니다.",
     ),
     config=_config,
     steps=(
@@ -94,7 +93,6 @@ SCENE = Scene(
         Expect("the token names her", lambda run: "oidc:jane" in output(run, "oidc")),
         Expect("and her group", lambda run: "developers" in output(run, "oidc")),
         say("Jane's OIDC token contains her name and group. The API server verifies it with her provider's public key.",
-            "Jane의 OIDC 토큰에는 이름과 그룹이 들어 있습니다. API 서버는 ID 공급자의 공개 키로 확인합니다.",
             _authentication("oidc:jane")),
         Do("ask with a badge", lambda run: _who(run, "webhook", "badge-4711")),
         Do("ask with a wrong badge", lambda run: _who(run, "wrong", "badge-0000")),
@@ -102,20 +100,17 @@ SCENE = Scene(
         Expect("the webhook knows the badge", lambda run: "lee" in output(run, "webhook")),
         Expect("but not the other", lambda run: "You must be logged in" in output(run, "wrong")),
         say("Opaque tokens are checked by a webhook. The webhook accepts Lee's token but rejects a second token.",
-            "정보가 없는 토큰은 웹훅에 묻습니다. 웹훅은 Lee의 토큰은 알지만 다른 토큰은 모릅니다.",
             _authentication("lee", "")),
         Do("ask over a proxy", _ask_over_proxy),
         Wait("it is answered", lambda run: api.code(run, "proxied") == 201),
         Expect("it is Kim", lambda run: dig(
             api.answer(run, "proxied").body, "status", "userInfo", "username") == "kim"),
         say("A proxy presents its own certificate and passes Kim's name in the X-Remote-User header.",
-            "프록시는 자기 인증서를 제시하고, X-Remote-User 헤더에 Kim의 이름을 적습니다.",
             _authentication("kim")),
         Do("ask with the bootstrap token", lambda run: _who(run, "joining", f"{TOKEN_ID}.{TOKEN_SECRET}")),
         Wait("it is answered", lambda run: finished(run, "joining")),
         Expect("it may join", lambda run: "system:bootstrappers" in output(run, "joining")),
         say("A new node has no certificate yet. It sends a bootstrap token, which is checked against a Secret.",
-            "새 노드에는 아직 인증서가 없습니다. 부트스트랩 토큰을 보내면 Secret과 비교합니다.",
             _authentication(f"system:bootstrap:{TOKEN_ID}")),
         Do("close the terminals", lambda run: terminal.close(run, "oidc", "webhook", "wrong", "joining")),
     ),

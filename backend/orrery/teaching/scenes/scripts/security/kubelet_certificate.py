@@ -44,10 +44,9 @@ def _handshakes(run: SceneRun) -> list[TlsHandshake]:
 
 SCENE = Scene(
     id="kubelet-certificate",
-    title=localized("A kubelet renews its certificate", "kubelet의 인증서 갱신"),
+    title=localized("A kubelet renews its certificate"),
     text=localized(
         "Certificates have a limited lifetime. Each kubelet requests a new certificate before the old one expires.",
-        "인증서에는 유효 기간이 있습니다. kubelet은 만료되기 전에 스스로 새 인증서를 받습니다.",
     ),
     config=_config,
     steps=(
@@ -55,12 +54,10 @@ SCENE = Scene(
         START,
         Expect("no kubelet has renewed yet", lambda run: not _issued(run)),
         say("Every kubelet's certificate eventually expires. Here, the initial certificates last only a minute.",
-            "kubelet의 인증서에는 유효 기간이 있습니다. 여기서는 첫 인증서가 1분 만에 만료됩니다.",
             focus.picture("certificates", _kubelets)),
         Wait("a kubelet has a new certificate", _renewed, 2 * MINUTE),
         Expect("it was approved and signed", _issued),
         say("The kubelet automatically obtains a new certificate before the old one expires.",
-            "kubelet은 인증서가 만료되기 전에 스스로 새 인증서를 받습니다.",
             focus.picture("certificates", _kubelets)),
         Wait("it presents the new certificate", _handshakes, MINUTE),
         Expect("the API server accepts it", lambda run: not any(event.refused for event in _handshakes(run))),
@@ -68,7 +65,6 @@ SCENE = Scene(
             message.sender for message in _handshakes(run)[0].messages if message.name == "Certificate"
         } == {"client", "server"}),
         say("Both sides present certificates in the TLS handshake. The kubelet's new certificate is accepted.",
-            "TLS 핸드셰이크에서 양쪽이 인증서를 제시합니다. API 서버가 kubelet의 새 인증서를 받아들입니다.",
             focus.picture("handshake", lambda run: f"handshake:{_handshakes(run)[0].id}", focus.step("TLS"))),
     ),
 )

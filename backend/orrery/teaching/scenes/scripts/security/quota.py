@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from orrery.kernel import SECOND, localized
+from orrery.kernel import SECOND, localized, localized_as
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import DEPLOYMENTS, PODS, RESOURCEQUOTAS
 from orrery.run.actions.user_actions import ADMIN
@@ -50,37 +50,27 @@ def _extra() -> dict[str, Any]:
 
 SCENE = Scene(
     id="quota",
-    title=localized("Resource quotas", "ResourceQuota로 사용량 제한하기"),
-    text=localized(
-        "A ResourceQuota limits the total resources that the objects in a namespace can use.",
-        "ResourceQuota는 네임스페이스의 모든 오브젝트가 함께 쓸 수 있는 양을 제한합니다.",
-    ),
+    title=localized_as("title of a scene", "Resource quotas"),
+    text=localized("A ResourceQuota limits the total resources that the objects in a namespace can use."),
     steps=(
         START,
         Do("create namespace and quota", lambda run: run.actions.apply([manifests.namespace(TEAM), _quota("1")])),
         Wait("the quota is in force", lambda run: _quota_is(run, "1"), aside=True),
-        say("Team B gets a quota: its Pods can request one CPU in total. None of it is in use yet.",
-            "B팀의 Pod는 모두 합해 CPU 하나까지 요청할 수 있습니다. 아직은 쓰지 않았습니다.",
-            _USE),
+        say("Team B gets a quota: its Pods can request one CPU in total. None of it is in use yet.", _USE),
         Do("create a Deployment", lambda run: run.actions.apply([_deployment()])),
         Wait("it has too few Pods", _failure, aside=True),
         Wait("two Pods run", lambda run: _ready(run) == 2),
         Expect("because of the quota", lambda run: "exceeded quota: share" in _failure(run)),
         Expect("the quota is used up", lambda run: _used(run) == "1"),
-        say("The team wants four Pods with half a CPU each. The quota allows two, and the rest are rejected.",
-            "CPU 0.5개짜리 Pod 네 개를 원하지만, 두 개로 쿼터가 차서 나머지는 거부됩니다.",
-            _USE),
+        say("The team wants four Pods with half a CPU each. The quota allows two, and the rest are rejected.", _USE),
         Do("create a Pod by hand", lambda run: api.send(run, "extra", "POST", PODS.path(TEAM), _extra())),
         Wait("it is refused", lambda run: api.code(run, "extra") == 403),
         say("The ResourceQuota admission plugin checks every new Pod and rejects any that would exceed the quota.",
-            "승인 플러그인 ResourceQuota가 새 Pod마다 검사하고, 쿼터를 넘으면 거부합니다.",
             focus.picture("admission", judged.request(verb="create", resource="pods", user=ADMIN),
                           focus.step("validating admission"))),
         Do("raise the quota", lambda run: run.actions.apply([_quota("2")])),
         Wait("all four run", lambda run: _ready(run) == 4, 180 * SECOND),
         Expect("the quota is used up again", lambda run: _used(run) == "2"),
-        say("With the quota raised to two CPUs, all four Pods fit.",
-            "쿼터를 CPU 두 개로 늘리면 Pod 네 개가 모두 들어갑니다.",
-            _USE),
+        say("With the quota raised to two CPUs, all four Pods fit.", _USE),
     ),
 )

@@ -40,11 +40,10 @@ def _claims(run: SceneRun) -> dict[str, Any]:
 
 SCENE = Scene(
     id="service-account",
-    title=localized("A program's permissions", "프로그램의 권한"),
+    title=localized("A program's permissions"),
     text=localized(
         "A ServiceAccount is a program's identity. A Role lists permissions, and a RoleBinding grants them to the "
         "ServiceAccount.",
-        "ServiceAccount는 프로그램의 신원입니다. Role이 할 수 있는 일을 정하고, RoleBinding이 둘을 연결합니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, AccessRefused)),
@@ -56,12 +55,10 @@ SCENE = Scene(
         *_get("pods"),
         say("A program sends a signed token. The API server verifies it and identifies the caller as the robot "
             "account.",
-            "프로그램은 서명된 토큰을 보냅니다. API 서버는 서명을 확인하고 robot임을 압니다.",
             focus.picture("authentication", judged.request(user=USER, resource="pods"), focus.step("authentication"))),
         Expect("nothing yet", lambda run: "Forbidden" in output(run, "pods")),
         Expect("the trace says what is missing", lambda run: trace.events(run, AccessRefused, user=USER)),
         say("A new ServiceAccount has no RoleBinding, so it cannot even list Pods.",
-            "새 ServiceAccount에는 RoleBinding이 없어서 Pod 목록조차 볼 수 없습니다.",
             focus.picture("access", judged.request(user=USER, resource="pods", earlier=True),
                           focus.step("authorization"))),
         Do("create role and binding", lambda run: run.actions.apply(_role())),
@@ -69,12 +66,10 @@ SCENE = Scene(
         *_get("pods"),
         Expect("it may read Pods", lambda run: "Forbidden" not in output(run, "pods")),
         say("A RoleBinding grants the robot account a Role with read access to Pods. Now the request is allowed.",
-            "RoleBinding이 robot을 Pod를 읽는 Role에 연결합니다. 이제 요청이 허용됩니다.",
             focus.picture("access", judged.request(user=USER, resource="pods"))),
         *_get("secrets"),
         Expect("but no Secrets", lambda run: 'cannot list resource "secrets"' in output(run, "secrets")),
         say("The Role has no rule for Secrets. Anything that is not explicitly allowed is forbidden.",
-            "이 Role에는 Secret에 대한 규칙이 없습니다. 규칙이 허용하지 않는 것은 모두 금지됩니다.",
             focus.picture("access", judged.request(user=USER, resource="pods", earlier=True),
                           judged.request(user=USER, resource="secrets"))),
         Do("close the terminals", lambda run: terminal.close(run, "token", "pods", "secrets")),

@@ -41,28 +41,24 @@ def _etcd_clients(run: SceneRun) -> set[str]:
 
 SCENE = Scene(
     id="tls-links",
-    title=localized("TLS between components", "컴포넌트 사이의 TLS"),
+    title=localized("TLS between components"),
     text=localized(
         "Before two components communicate, they verify each other's certificates. We restart the API servers to "
         "watch this happen.",
-        "컴포넌트끼리 통신하기 전에 서로 인증서를 확인합니다. API 서버를 다시 시작해서 살펴봅니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, TlsHandshake, EtcdHandshake)),
         START,
         say("Three certificate authorities (CAs) sign the cluster's certificates. One of them is just for etcd.",
-            "인증 기관 세 곳이 클러스터의 인증서에 서명합니다. etcd는 인증 기관을 따로 둡니다.",
             focus.picture("certificates")),
         Do("restart the API servers", _restart),
         Wait("they have connected to etcd", _etcd_clients, MINUTE),
         Expect("with certificates of etcd's authority", lambda run: all(
             event.authority == ETCD_CA for event in trace.events(run, EtcdHandshake, role="client"))),
         say("An API server connects to etcd. Both present certificates signed by the etcd CA.",
-            "API 서버가 etcd에 연결합니다. 양쪽 모두 etcd의 인증 기관이 서명한 인증서를 제시합니다.",
             focus.picture("handshake", judged.handshake(EtcdHandshake, role="client"))),
         Wait("scheduler and controller manager are back", lambda run: _clients(run) >= {*CONTROL}, 2 * MINUTE),
         say("The scheduler and the controller manager present certificates signed by the cluster CA.",
-            "스케줄러와 컨트롤러 매니저는 클러스터의 인증 기관이 서명한 인증서를 제시합니다.",
             focus.picture("handshake", lambda run: _handshakes(run, CONTROL))),
         Wait("all kubelets are back", lambda run: _clients(run) >= {*_kubelets(run)}, 2 * MINUTE),
         Expect("no certificate was refused", lambda run: not any(
@@ -70,7 +66,6 @@ SCENE = Scene(
         Expect("all use TLS 1.3", lambda run: {event.version for event in trace.events(run, TlsHandshake)} == {
             "TLS 1.3"}),
         say("Each kubelet presents its own certificate, which contains the name of its node.",
-            "kubelet은 저마다 자기 노드의 이름이 적힌 인증서를 제시합니다.",
             focus.picture("handshake", lambda run: _handshakes(run, _kubelets(run)), focus.step("TLS"))),
     ),
 )

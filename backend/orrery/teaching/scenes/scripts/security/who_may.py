@@ -33,11 +33,10 @@ def _message(run: SceneRun, note: str) -> str:
 
 SCENE = Scene(
     id="who-may",
-    title=localized("Who can do what", "누가 무엇을 할 수 있는가"),
+    title=localized("Who can do what"),
     text=localized(
         "An administrator, an anonymous user, the scheduler and a kubelet send requests, and the API server checks "
         "each one.",
-        "관리자, 익명 사용자, 스케줄러, kubelet이 API 서버에 요청합니다. 인증, 권한 부여, 승인이 각각 판정합니다.",
     ),
     steps=(
         Do("listen to the verdicts", lambda run: trace.listen(run, RequestAuthorized)),
@@ -49,7 +48,6 @@ SCENE = Scene(
         Expect("RBAC allowed it",
                lambda run: _stage(run, "kubernetes-admin", "authorization")[1].startswith("RBAC: allowed by")),
         say("Authentication checks who you are, and authorization checks what you can do. The admin passes both.",
-            "인증은 누구인지를, 권한 부여는 해도 되는지를 확인합니다. 관리자는 둘 다 통과합니다.",
             focus.picture("request", judged.request(user="kubernetes-admin"), focus.step("authorization"))),
         Do("ask as an anonymous user",
            lambda run: api.send(run, "nobody", "GET", PODS.path("default"), identity=api.ANONYMOUS)),
@@ -60,7 +58,6 @@ SCENE = Scene(
         Expect("the refusal names the user", lambda run: 'User "system:anonymous" cannot list resource "pods"'
                in _message(run, "nobody")),
         say("A user without credentials is anonymous. Anonymous users can check /livez but cannot list Pods.",
-            "자격 증명이 없으면 익명 사용자입니다. /livez는 볼 수 있지만 Pod는 볼 수 없습니다.",
             focus.picture("request", judged.request(user=ANONYMOUS, verb="list"),
                           judged.request(user=ANONYMOUS, path="/livez"))),
         Do("the scheduler reads a node",
@@ -71,7 +68,6 @@ SCENE = Scene(
         Wait("it may not delete", lambda run: api.code(run, "kill") == 403),
         Expect("worker-2 is still there", lambda run: NODES.key("", "worker-2") in run.projections.objects.by_key),
         say("The scheduler's role allows it to read nodes, but not to delete them.",
-            "스케줄러의 ClusterRole에는 노드를 읽는 규칙만 있고 삭제하는 규칙은 없습니다.",
             focus.picture("access", *(judged.request(user=SCHEDULER[0], resource="nodes", verb=verb)
                                       for verb in ("get", "delete")))),
         Do("worker-1's kubelet lists its Pods", lambda run: api.send(
@@ -83,7 +79,6 @@ SCENE = Scene(
         Expect("the Node authorizer says why", lambda run: (
             "can only list/watch pods with spec.nodeName field selector" in _message(run, "all"))),
         say("The Node authorizer lets a kubelet list only the Pods on its own node.",
-            "Node authorizer는 kubelet에게 자기 노드의 Pod 목록만 허용합니다.",
             focus.picture("authorizers", *(judged.request(user=KUBELET[0], verb="list", refused=refused)
                                            for refused in (False, True)))),
         Do("worker-1's kubelet changes worker-1", lambda run: _touch(run, "own", "worker-1")),
@@ -93,7 +88,6 @@ SCENE = Scene(
         Expect("with the reason", lambda run: re.search(
             "node .worker-1. (cannot|is not allowed to) modify node .worker-2.", _message(run, "other"))),
         say("A kubelet can modify its own Node. The NodeRestriction admission plugin stops it from modifying others.",
-            "kubelet은 자기 노드만 수정할 수 있습니다. 다른 노드는 승인 플러그인 NodeRestriction이 거부합니다.",
             focus.picture("request", *(judged.request(user=KUBELET[0], name=node, subresource="", verb="patch")
                                        for node in ("worker-1", "worker-2")))),
     ),

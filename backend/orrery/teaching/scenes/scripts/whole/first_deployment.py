@@ -38,12 +38,10 @@ def _callers(run: SceneRun) -> set[str]:
 
 SCENE = Scene(
     id="first-deployment",
-    title=localized("The first Deployment", "첫 Deployment"),
+    title=localized("The first Deployment"),
     text=localized(
         "kubectl creates a Deployment. The API server, etcd, the controllers, the scheduler and the kubelets work "
         "together to start the Deployment's Pods.",
-        "kubectl이 Deployment를 만듭니다. API 서버, etcd, 컨트롤러, 스케줄러, kubelet이 차례로 움직여 Pod가 "
-        "실행됩니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, MessageSent)),
@@ -52,21 +50,17 @@ SCENE = Scene(
            lambda run: api.send(run, "web", "POST", DEPLOYMENTS.path("default"), manifests.deployment("web"))),
         Wait("kubectl has its answer", lambda run: api.code(run, "web") == 201),
         say("kubectl submits a Deployment. The API server stores it in etcd and responds.",
-            "kubectl이 Deployment를 요청합니다. API 서버가 etcd에 저장하고 응답합니다.",
             focus.overview(KUBECTL, focus.all_of("etcd"))),
         Wait("a Pod exists", lambda run: state.pods(run, "web")),
         say("The controller manager sees the Deployment and creates a ReplicaSet, then the first of three Pods.",
-            "컨트롤러 매니저가 이를 보고 ReplicaSet과 Pod 셋 중 첫째를 만듭니다.",
             focus.overview(focus.leader("kube-controller-manager"), focus.pods("web"), whole=True)),
         Wait("all have a node", lambda run: sum(bool(state.node_of(pod)) for pod in state.pods(run, "web")) == 3),
         say("The scheduler sees the new Pods and binds each one to a node.",
-            "스케줄러가 새 Pod를 알게 되고, 각 Pod를 노드에 바인딩합니다.",
             focus.overview(focus.leader("kube-scheduler"), focus.pods("web"), whole=True)),
         Wait("all three are Ready", lambda run: len(state.ready_pods(run, "web")) == 3, 120 * SECOND),
         Expect("each is on a worker",
                lambda run: {state.node_of(pod) for pod in state.pods(run, "web")} <= {*state.workers(run)}),
         say("Each kubelet tells its runtime to start the container, then reports that the Pod is running.",
-            "각 kubelet이 런타임으로 컨테이너를 시작하고, Pod가 실행 중이라고 보고합니다.",
             focus.overview(focus.beside("web", "kubelet"), focus.beside("web", "containerd"), focus.pods("web"),
                            whole=True)),
         Expect("kubectl, controllers, scheduler and kubelets all asked the API server", lambda run: {
@@ -74,7 +68,6 @@ SCENE = Scene(
         Expect("no request bypassed it", _all_through_the_api),
         Expect("only API servers spoke to etcd", lambda run: _talkers_to_etcd(run) == {API_SERVER}),
         say("The components coordinate through the API server, which is the only one that talks to etcd.",
-            "컴포넌트는 API 서버를 통해 협력합니다. etcd와는 API 서버만 통신합니다.",
             focus.overview(KUBECTL, *map(focus.all_of, ROLES), focus.beside("web", "kubelet"), whole=True)),
     ),
 )

@@ -87,11 +87,10 @@ def _messages(first: int, last: int) -> Show:
 
 SCENE = Scene(
     id="pod-creation",
-    title=localized("How a Pod is created: sixteen messages", "Pod가 만들어지기까지: 16단계"),
+    title=localized("How a Pod is created: sixteen messages"),
     text=localized(
         "We follow the main messages one by one. They start with kubectl's request and end when the Running status is "
         "stored in etcd.",
-        "kubectl의 요청부터 etcd에 Running이 저장될 때까지 주요 메시지를 하나씩 확인합니다.",
     ),
     steps=(
         Do("restart schedulers and kubelets", _restart),
@@ -102,15 +101,12 @@ SCENE = Scene(
         Do("kubectl creates a Pod", lambda run: api.send(run, "made", "POST", ALL, manifests.pod("solo"))),
         Wait("201 Created", lambda run: api.code(run, "made") == 201),
         say("kubectl submits a Pod. The API server checks the user's access, stores the Pod in etcd and responds.",
-            "kubectl이 Pod를 요청합니다. API 서버가 사용자를 확인하고 etcd에 저장한 뒤 응답합니다.",
             _messages(1, 5)),
         Wait("it is bound", lambda run: state.pods(run, "solo") and state.node_of(state.pods(run, "solo")[0])),
         say("The scheduler sees the Pod through its watch and picks a node. The API server stores the binding.",
-            "스케줄러가 watch로 Pod를 받아 노드를 고르고, 바인딩이 저장됩니다.",
             _messages(6, 10)),
         Wait("Running is stored", _last_message, 2 * MINUTE),
         say("The kubelet sees its new Pod, tells the runtime to start the container and reports the Pod as Running.",
-            "kubelet이 배정된 Pod를 받아 런타임으로 컨테이너를 시작하고 Running을 보고합니다.",
             _messages(11, 16)),
         Expect("all sixteen are in the trace", lambda run: sorted(_sequence(run)) == list(range(1, 17))),
         Expect("1 to 5 in order", lambda run: _in_order(run, 1, 2, 3, 4, 5)),
@@ -122,7 +118,6 @@ SCENE = Scene(
         Expect("the selected node's kubelet did the rest", _one_node_did),
         Wait("it is Ready", lambda run: state.ready_pods(run, "solo")),
         say("That makes sixteen steps. Everything except the call to the runtime goes through the API server.",
-            "모두 열여섯 단계입니다. 런타임 호출을 빼면 모두 API 서버를 거칩니다.",
             focus.picture("pod-creation", focus.pod("solo"))),
     ),
 )

@@ -66,11 +66,10 @@ def _condition(run: SceneRun, kind: str) -> tuple[str, str]:
 
 SCENE = Scene(
     id="rolling-update",
-    title=localized("A rolling update", "롤링 업데이트"),
+    title=localized("A rolling update"),
     text=localized(
         "We change the image. The Deployment scales a new ReplicaSet up and the old one down, keeping at least three "
         "Pods ready.",
-        "이미지를 바꾸면 Deployment가 새 ReplicaSet을 늘리고 기존 것을 줄입니다. 적어도 Pod 셋은 늘 준비되어 있습니다.",
     ),
     steps=(
         Do("apply a Deployment of four",
@@ -78,17 +77,14 @@ SCENE = Scene(
         Wait("four are Ready", lambda run: _images(run) == [OLD] * 4 and _is_counted(run), 3 * MINUTE),
         Wait("it is Available", lambda run: _condition(run, "Available")[0] == "True"),
         START,
-        say("Before the update, the Deployment has one ReplicaSet with four Pods.",
-            "업데이트 전에는 Deployment에 ReplicaSet 하나와 Pod 넷이 있습니다.", focus.applications(WAVE)),
+        say("Before the update, the Deployment has one ReplicaSet with four Pods.", focus.applications(WAVE)),
         Do("apply the new image", _update),
         Wait("the first new Pods are there", lambda run: _has_grown(run, 2, 0), 5 * MINUTE),
         say("Changing the image creates a second ReplicaSet. Its first Pods start while three old ones keep serving.",
-            "새 이미지에는 새 ReplicaSet이 생깁니다. 새 Pod가 시작하는 동안 기존 Pod 셋이 계속 동작합니다.",
             focus.applications(WAVE)),
         Wait("the new ReplicaSet has most Pods", lambda run: _has_grown(run, 4, 2), 5 * MINUTE),
         say("Each time a new Pod becomes ready, an old one is stopped. The new ReplicaSet grows as the old one "
             "shrinks.",
-            "새 Pod가 준비될 때마다 기존 Pod가 하나 종료됩니다. 새 ReplicaSet은 늘고 기존 것은 줄어듭니다.",
             focus.applications(WAVE)),
         Wait("all four run the new image, and the controller has seen it", _finished, 5 * MINUTE),
         Wait("the old Pods are gone", lambda run: len(state.labelled(run, "wave")) == 4 and _is_counted(run)),
@@ -102,7 +98,6 @@ SCENE = Scene(
         Expect("Available all along", lambda run: _condition(run, "Available")[0] == "True"),
         *_type("status"),
         say("The status shows that all four Pods run the new image. The old ReplicaSet is kept, scaled to zero.",
-            "Pod 넷이 모두 새 이미지로 실행되고 status에도 반영됩니다. 기존 ReplicaSet은 빈 채로 남습니다.",
             focus.together(focus.applications(WAVE), focus.output(
                 "status", "NewReplicaSetAvailable", only="eneration:|NewReplicaSetAvailable"))),
         Do("close the terminal", lambda run: terminal.close(run, "status")),

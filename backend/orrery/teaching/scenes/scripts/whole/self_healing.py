@@ -53,10 +53,9 @@ def _whole(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="self-healing",
-    title=localized("The cluster heals itself", "스스로 복구하는 클러스터"),
+    title=localized("The cluster heals itself"),
     text=localized(
         "We delete a Pod. The controller compares the desired state with the actual state and creates a replacement.",
-        "Pod를 지우면 컨트롤러가 원하는 수와 실제 수를 비교하고, 모자라는 만큼 다시 만듭니다.",
     ),
     steps=(
         Do("apply a Deployment of three", _begin),
@@ -66,22 +65,19 @@ SCENE = Scene(
         Expect("the Pods belong to a ReplicaSet", lambda run: all(
             (controller_of(pod) or {}).get("kind") == "ReplicaSet" for pod in state.pods(run, "phoenix"))),
         START,
-        say("The Deployment specifies three Pods, and its ReplicaSet has three.",
-            "Deployment가 원하는 Pod는 셋이고, ReplicaSet에 셋이 있습니다.", focus.applications(PHOENIX)),
+        say("The Deployment specifies three Pods, and its ReplicaSet has three.", focus.applications(PHOENIX)),
         Do("delete a Pod", _kill(1)),
         Wait("the controller has acted", _reconciliation, 30 * SECOND),
         Expect("it said what it saw, what was missing, what it did", _whole),
         say("A Pod is deleted, and a watch event wakes the controller. It finds only two Pods, so it creates a third.",
-            "Pod 하나를 지우면 watch가 컨트롤러를 깨웁니다. Pod가 둘뿐이므로 하나를 만듭니다.",
             focus.picture("control-loop", "controller:replicaset", focus.pods("phoenix"))),
         Wait("three are Ready again", _healed, 2 * MINUTE),
         say("The deleted Pod does not come back. A new Pod with a different name takes its place.",
-            "지운 Pod는 돌아오지 않습니다. 새 이름의 Pod가 그 자리를 채웁니다.",
             focus.applications(PHOENIX, whole=True)),
         Do("delete all Pods", _kill(3)),
         Wait("the controller has acted again", _reconciliation, 30 * SECOND),
         Wait("three are Ready once more", _healed, 2 * MINUTE),
         say("The loop never ends: when all three Pods are deleted, three new ones replace them.",
-            "이 루프는 끝나지 않습니다. Pod 셋을 모두 지워도 새 Pod 셋이 생깁니다.", focus.applications(PHOENIX)),
+            focus.applications(PHOENIX)),
     ),
 )

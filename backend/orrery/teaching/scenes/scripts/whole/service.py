@@ -95,11 +95,10 @@ def _is_open(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="service",
-    title=localized("A Service: many Pods, one address", "Service: 여러 Pod, 한 주소"),
+    title=localized("A Service: many Pods, one address"),
     text=localized(
         "A controller collects the addresses of ready Pods in EndpointSlices. kube-proxy turns them into rules on "
         "every node.",
-        "컨트롤러가 준비된 Pod의 주소를 EndpointSlice에 모읍니다. 노드마다 kube-proxy가 그것으로 규칙을 씁니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, ProxyRulesChanged)),
@@ -111,15 +110,13 @@ SCENE = Scene(
         Wait("every kube-proxy has rules for them", _rules_follow, 30 * SECOND),
         START,
         Expect("a virtual address", _virtual_ip),
-        say("This Service provides a single address for three Pods.",
-            "Service는 Pod 셋 앞에 놓인 하나의 주소입니다.", focus.applications(FRONT)),
+        say("This Service provides a single address for three Pods.", focus.applications(FRONT)),
         say("An EndpointSlice lists the ready Pods. On every node, kube-proxy turns that list into forwarding rules.",
-            "준비된 Pod는 EndpointSlice에 적힙니다. 노드마다 kube-proxy가 이것을 규칙으로 바꿉니다.", ON_ALL_NODES),
+            ON_ALL_NODES),
         Expect("in a chain of its own", lambda run: all(
             _rules(run, node)["chain"].startswith("KUBE-SVC-") for node in state.workers(run))),
         Expect("equal probabilities", _fair),
         say("The rules are tried in order, with probabilities 1/3, 1/2 and 1. Each Pod gets a third of the traffic.",
-            "규칙은 1/3, 1/2, 나머지 순서로 적용됩니다. 그래서 Pod마다 3분의 1씩 받습니다.",
             focus.picture("service-rules", SERVICE, focus.worker(0))),
         Do("delete a Pod", _kill_one),
         Wait("it is replaced", _replaced, 2 * MINUTE),
@@ -127,11 +124,9 @@ SCENE = Scene(
              and run.notes["ip"] not in _endpoints(run, state.workers(run)[0]), 60 * SECOND),
         Wait("the old Pod is gone", lambda run: len(state.labelled(run, "front")) == 3),
         say("A Pod is deleted and replaced. The Service keeps its address and routes traffic to the new Pod.",
-            "Pod 하나가 삭제되고 교체됩니다. Service의 주소는 그대로이고 새 Pod로 이어집니다.",
             focus.applications(FRONT)),
         Do("open it to the outside", _open),
         Wait("it is in every node's rules", _is_open, 30 * SECOND),
-        say("The Service gets a NodePort and an external IP. Every node now accepts traffic for both.",
-            "NodePort와 외부 IP를 지정하면 모든 노드가 같은 포트를 열고 그 주소도 받습니다.", ON_ALL_NODES),
+        say("The Service gets a NodePort and an external IP. Every node now accepts traffic for both.", ON_ALL_NODES),
     ),
 )

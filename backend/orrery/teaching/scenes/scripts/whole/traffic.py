@@ -55,11 +55,10 @@ def _all_new(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="traffic",
-    title=localized("Service traffic: which Pod responds?", "Service 트래픽: 누가 답하나"),
+    title=localized("Service traffic: which Pod responds?"),
     text=localized(
         "A Pod sends requests to a Service, and the rules on its node pick the Pod that responds. If the rules are "
         "out of date, requests fail.",
-        "Pod가 Service 주소로 요청하면 노드의 규칙이 응답할 Pod를 고릅니다. 규칙이 갱신되지 않으면 요청이 실패합니다.",
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, ServiceRouted, MessageSent, skip_heartbeats=True)),
@@ -70,30 +69,29 @@ SCENE = Scene(
         Expect("by several Pods", lambda run: len({*callers.who(run, "many")}) > 1),
         Expect("as the rules said", _as_the_rules_said),
         say("The caller Pod sends twelve requests to one address. Each is forwarded to one of the Service's Pods.",
-            "caller Pod가 한 주소로 열두 번 요청합니다. 요청마다 Service의 Pod 하나로 전달됩니다.", callers.REQUESTS),
+            callers.REQUESTS),
         Do("ask from outside", _ask_from_outside),
         Wait("that is answered", lambda run: finished(run, "outside")),
         Expect("over the node", _over_a_node),
         say("An external client can use the NodePort on any node. That node forwards the request to a Pod.",
-            "외부 클라이언트는 아무 노드의 NodePort로 요청합니다. 그 노드가 Pod로 전달합니다.", callers.REQUESTS),
+            callers.REQUESTS),
         Do("stop kube-proxy", _stop_proxy),
         *callers.asking("without", ASKED_TIMES),
         Expect("all are answered", lambda run: len(callers.who(run, "without")) == ASKED_TIMES),
         say("kube-proxy is down, but requests still get through, because the kernel itself applies the rules.",
-            "kube-proxy가 중단되어도 요청은 도착합니다. 규칙을 적용하는 것은 커널이기 때문입니다.", callers.RULES),
+            callers.RULES),
         Do("replace the Pods", _replace_all),
         Wait("other nodes lead to the new ones", _all_new, 3 * MINUTE),
         *callers.asking("stale", 1),
         Expect("it fails", lambda run: "curl: (7)" in output(run, "stale")),
         say("But the rules are no longer updated. After the Pods are replaced, the rules still point to the old ones.",
-            "하지만 규칙이 갱신되지 않습니다. Pod가 교체되면 요청이 이미 없는 Pod로 갑니다.", callers.RULES),
+            callers.RULES),
         Do("start kube-proxy", lambda run: run.actions.fault(
             "restart-process", component=f"{run.notes['node']}/kube-proxy")),
         Wait("the rules follow", lambda run: callers.follows(run), 30 * SECOND),
         *callers.asking("again", 1),
         Expect("a new Pod answers", lambda run: callers.who(run, "again")[0] in callers.servers(run)),
-        say("kube-proxy comes back and updates the rules. The next request reaches a new Pod.",
-            "kube-proxy가 다시 실행되어 새 규칙을 씁니다. 다음 요청은 새 Pod에 도착합니다.", callers.RULES),
+        say("kube-proxy comes back and updates the rules. The next request reaches a new Pod.", callers.RULES),
         Do("leave", lambda run: terminal.close(run, "many", "outside", "without", "stale", "again")),
     ),
 )

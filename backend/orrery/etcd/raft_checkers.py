@@ -28,6 +28,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
+from orrery.kernel import LocalizedText, localized
+
 ELECTION_SAFETY = "ElectionSafety"
 LEADER_APPEND_ONLY = "LeaderAppendOnly"
 LOG_MATCHING = "LogMatching"
@@ -35,56 +37,40 @@ LEADER_COMPLETENESS = "LeaderCompleteness"
 STATE_MACHINE_SAFETY = "StateMachineSafety"
 PROPERTIES = (ELECTION_SAFETY, LEADER_APPEND_ONLY, LOG_MATCHING, LEADER_COMPLETENESS, STATE_MACHINE_SAFETY)
 
-
-# How a property was broken, as a sentence for people in English and Korean.
-SENTENCES: Mapping[str, tuple[str, str]] = {
-    "two-leaders": (
-        "{other} and {member} were both elected in term {term}",
-        "임기 {term}에 {other} 멤버와 {member} 멤버가 모두 선출되었습니다",
-    ),
-    "leader-cut": (
-        "{member}, the leader in term {term}, truncated its log at {index}",
-        "임기 {term}의 리더 {member} 멤버가 자기 로그를 {index}번부터 잘라 냈습니다",
-    ),
-    "leader-overwrote": (
-        "{member}, the leader in term {term}, overwrote entry {index}",
-        "임기 {term}의 리더 {member} 멤버가 {index}번 엔트리를 덮어썼습니다",
-    ),
-    "logs-part": (
+# How a property was broken, by the kind of violation.
+_SENTENCES = {
+    "two-leaders": localized("{other} and {member} were both elected in term {term}"),
+    "leader-cut": localized("{member}, the leader in term {term}, truncated its log at {index}"),
+    "leader-overwrote": localized("{member}, the leader in term {term}, overwrote entry {index}"),
+    "logs-part": localized(
         "the logs disagree at index {index}: {entry} on {member} follows an entry from term {before}. Another member "
-        "has {known!r} with the same index and term, but it follows an entry from term {known_before}",
-        "{member} 멤버의 {index}번은 임기 {before} 다음의 {entry}인데, 다른 멤버의 같은 임기 {index}번은 임기 "
-        "{known_before} 다음의 {known!r}입니다",
+        "has {known} with the same index and term, but it follows an entry from term {known_before}",
     ),
-    "entry-lacking": (
+    "entry-lacking": localized(
         "{entry} was committed at index {index} by term {commit_term}, but is missing on {member}, the leader in term "
         "{term}",
-        "{index}번 {entry}: 임기 {commit_term}에 커밋되었는데, 임기 {term}에 선출된 {member} 멤버에는 없습니다",
     ),
-    "entry-replaced": (
+    "entry-replaced": localized(
         "{entry} was committed at index {index} by term {commit_term}, but the leader in term {term} ({member}) has "
         "{mine} there",
-        "{index}번 {entry}: 임기 {commit_term}에 커밋되었는데, 임기 {term}에 선출된 {member} 멤버에는 다른 엔트리가 "
-        "있습니다: {mine}",
     ),
-    "applied-otherwise": (
+    "applied-otherwise": localized(
         "{member} applied {entry} at index {index}, but {known} had already been applied at that index",
-        "이미 적용된 {index}번 {known} 자리에 {member} 멤버가 다른 엔트리를 적용했습니다: {entry}",
     ),
 }
 
 
 @dataclass(slots=True)
 class Violation:
-    """A broken property; `facts` fill the places in the sentence of `kind`."""
+    """A broken property. `kind` says how it was broken, and `facts` by whom and where."""
 
     property: str
     kind: str
     facts: Mapping[str, object]
 
     @builtins.property
-    def text(self) -> str:
-        return SENTENCES[self.kind][0].format_map(self.facts)
+    def text(self) -> LocalizedText:
+        return _SENTENCES[self.kind].filled({name: str(fact) for name, fact in self.facts.items()})
 
 
 # An observed entry: index, term, and a content that is equal for equal entries.
@@ -227,8 +213,8 @@ class RaftCheckers:
             known = self._entries.setdefault((index, term), fact)
             if known != fact:
                 shown = {
-                    "member": member, "entry": _show(entry), "index": index, "before": fact[1], "known": known[0],
-                    "known_before": known[1],
+                    "member": member, "entry": _show(entry), "index": index, "before": fact[1],
+                    "known": repr(known[0]), "known_before": known[1],
                 }
                 found.append(Violation(LOG_MATCHING, "logs-part", shown))
         return found
