@@ -9,10 +9,10 @@ Source: client-go, tools/record/events_cache.go.
 
 from __future__ import annotations
 
-from collections import OrderedDict
 from dataclasses import dataclass, field
 
 from orrery.kernel import MINUTE
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.objects import Document, dig
 
 MAX_KNOWN = 4_096  # entries in each cache (LRU)
@@ -46,9 +46,9 @@ class Correlator:
     """Remembers the Events of one component."""
 
     def __init__(self) -> None:
-        self._similar: OrderedDict[_Key, _Similar] = OrderedDict()
-        self._counted: OrderedDict[_Key, Document] = OrderedDict()
-        self._buckets: OrderedDict[_Key, _Bucket] = OrderedDict()
+        self._similar = BoundedDict[_Key, _Similar](MAX_KNOWN)
+        self._counted = BoundedDict[_Key, Document](MAX_KNOWN)
+        self._buckets = BoundedDict[_Key, _Bucket](MAX_KNOWN)
 
     def observe(self, event: Document, now_ns: int) -> Document | None:
         """The Event to write, or None. If its count is above 1, the server already has an Event of that name.
@@ -63,7 +63,7 @@ class Correlator:
                 **event, "metadata": known["metadata"], "firstTimestamp": known["firstTimestamp"],
                 "count": known["count"] + 1,
             }
-        _remember(self._counted, key, event)
+        self._counted.renew(key, event)
         return event if self._may_write((*subject, event["type"]), now_ns) else None
 
     def _combined(self, subject: _Key, event: Document, now_ns: int) -> tuple[Document, _Key]:
@@ -74,7 +74,7 @@ class Correlator:
             similar = _Similar(now_ns)
         similar.last_ns = now_ns
         similar.messages[event["message"]] = None
-        _remember(self._similar, about, similar)
+        self._similar.renew(about, similar)
         if len(similar.messages) < MAX_SIMILAR:
             return event, (*about, str(dig(event, "involvedObject", "fieldPath", default="")), event["message"])
         del similar.messages[next(iter(similar.messages))]
@@ -85,7 +85,7 @@ class Correlator:
         bucket = self._buckets.get(subject) or _Bucket(BURST, now_ns)
         bucket.left = min(BURST, bucket.left + (now_ns - bucket.since_ns) / REFILL_NS)
         bucket.since_ns = now_ns
-        _remember(self._buckets, subject, bucket)
+        self._buckets.renew(subject, bucket)
         if bucket.left < 1:
             return False
         bucket.left -= 1
@@ -96,10 +96,3 @@ def _subject(event: Document) -> _Key:
     """The component and the object of an Event."""
     source, involved = event["source"], event["involvedObject"]
     return (source["component"], source.get("host", ""), *[involved.get(name, "") for name in _INVOLVED])
-
-
-def _remember[K, V](known: OrderedDict[K, V], key: K, value: V) -> None:
-    known[key] = value
-    known.move_to_end(key)
-    if len(known) > MAX_KNOWN:
-        known.popitem(last=False)

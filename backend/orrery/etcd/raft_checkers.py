@@ -29,6 +29,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 from orrery.kernel import LocalizedText, localized
+from orrery.kernel.bounded import BoundedDict
 
 ELECTION_SAFETY = "ElectionSafety"
 LEADER_APPEND_ONLY = "LeaderAppendOnly"
@@ -95,12 +96,12 @@ class RaftCheckers:
     def __init__(self, *, keep: int = 20_000) -> None:
         self.violations: list[Violation] = []
         self.checks = dict.fromkeys(PROPERTIES, 0)
-        self._keep = keep
         self._members: defaultdict[str, _SeenMember] = defaultdict(_SeenMember)
         self._leaders: dict[int, str] = {}  # term -> leader
-        self._entries: dict[tuple[int, int], tuple[object, int]] = {}  # (index, term) -> content, term before it
+        # (index, term) -> content, term before it
+        self._entries = BoundedDict[tuple[int, int], tuple[object, int]](2 * keep)
         # what was applied, and a term that is not older than the one in which it was committed
-        self._committed: dict[int, tuple[SeenEntry, int]] = {}
+        self._committed = BoundedDict[int, tuple[SeenEntry, int]](keep)
 
     # -------------------------------------------------------------------------------------------- observations
 
@@ -129,7 +130,6 @@ class RaftCheckers:
             for index in range(truncate_from, seen.last_index + 1):
                 seen.log.pop(index, None)
         found += self._saw_entries(member, seen, entries)
-        self._forget()
         return self._found(found)
 
     def saw_snapshot(self, member: str, index: int) -> list[Violation]:
@@ -219,17 +219,9 @@ class RaftCheckers:
                 found.append(Violation(LOG_MATCHING, "logs-part", shown))
         return found
 
-    # -------------------------------------------------------------------------------------------- memory
-
     def _found(self, found: list[Violation]) -> list[Violation]:
         self.violations += found
         return found
-
-    def _forget(self) -> None:
-        while len(self._entries) > 2 * self._keep:
-            del self._entries[next(iter(self._entries))]
-        while len(self._committed) > self._keep:
-            del self._committed[next(iter(self._committed))]
 
 
 def _show(entry: SeenEntry) -> str:

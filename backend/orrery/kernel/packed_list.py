@@ -2,15 +2,16 @@
 
 import pickle
 import zlib
-from collections import OrderedDict
 from collections.abc import Iterator, Sequence
 from typing import Any, overload
+
+from orrery.kernel.bounded import BoundedDict
 
 CHUNK = 256  # items that are compressed together
 READ_KEPT = 16  # chunks of all lists together that stay unpacked after they were read
 
 # By the address of the compressed chunk: the chunk, so that its address is not used again, and its items.
-_read: OrderedDict[int, tuple[bytes, list[Any]]] = OrderedDict()
+_read = BoundedDict[int, tuple[bytes, list[Any]]](READ_KEPT)
 
 
 class PackedList[T](Sequence[T]):
@@ -102,8 +103,6 @@ class PackedList[T](Sequence[T]):
             return known[1]
         items: list[T] = unpack(chunk)
         _read[id(chunk)] = chunk, items
-        if len(_read) > READ_KEPT:
-            _read.popitem(last=False)
         return items
 
 

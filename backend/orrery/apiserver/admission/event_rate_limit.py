@@ -5,11 +5,11 @@ Each limit is a token bucket. Source: ``plugin/pkg/admission/eventratelimit``.
 
 from __future__ import annotations
 
-from collections import OrderedDict
 from typing import Any
 
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
 from orrery.kernel import SECOND
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.objects import Document
 from orrery.machinery.wire import StatusError
 
@@ -17,14 +17,15 @@ NAME = "EventRateLimit"
 SERVER, NAMESPACE, USER, SOURCE = TYPES = ("Server", "Namespace", "User", "SourceAndObject")
 MAX_BUCKETS = 4096  # of one limit, if cacheSize does not say another number
 _INVOLVED = ("kind", "namespace", "name", "uid", "apiVersion")
-Buckets = OrderedDict[str, tuple[float, int]]  # events left, and since when
+Buckets = BoundedDict[str, tuple[float, int]]  # events left, and since when
 
 
 async def _validate(write: Write) -> None:
     if write.exchange.dry_run:
         return
     limits = write.tools.config.of(NAME).get("limits") or ()
-    kept: list[Buckets] = write.tools.state.setdefault(NAME, [OrderedDict() for _ in limits])
+    empty = [Buckets(limit.get("cacheSize") or MAX_BUCKETS) for limit in limits]
+    kept: list[Buckets] = write.tools.state.setdefault(NAME, empty)
     refused = ""
     for limit, buckets in zip(limits, kept, strict=True):
         key = _key(write, limit["type"])
@@ -55,10 +56,7 @@ def _accepts(limit: dict[str, Any], buckets: Buckets, key: str, now_ns: int) -> 
     left, since_ns = buckets.get(key, (burst, now_ns))
     left = min(burst, left + limit["qps"] * (now_ns - since_ns) / SECOND)
     accepted = bool(left >= 1)
-    buckets[key] = left - accepted, now_ns
-    buckets.move_to_end(key)
-    if len(buckets) > (limit.get("cacheSize") or MAX_BUCKETS):
-        buckets.popitem(last=False)
+    buckets.renew(key, (left - accepted, now_ns))
     return accepted
 
 

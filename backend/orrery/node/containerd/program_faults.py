@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from orrery.kernel import SECOND, localized
+from orrery.kernel.bounded import BoundedDict
 from orrery.kernel.faults import ContainerFault
 from orrery.kernel.suspension import Suspension
 from orrery.node.behaviour import failing
@@ -89,7 +90,7 @@ class ProgramFaults:
     def __init__(self, machine: MachineState, memory: OutOfMemoryKiller, end: Callable[[Running, int], None]) -> None:
         self.machine = machine
         self.present: list[InjectedFault] = []
-        self.hits: dict[str, InjectedFault] = {}
+        self.hits = BoundedDict[str, InjectedFault](HITS_KEPT)
         self._memory, self._end = memory, end
         self._kernel = machine.host.kernel
 
@@ -174,10 +175,7 @@ class ProgramFaults:
         return self.machine.hardware.memory_bytes - self.machine.memory_bytes()
 
     def _note_hit(self, container_id: str, fault: InjectedFault) -> None:
-        self.hits.pop(container_id, None)
-        self.hits[container_id] = fault
-        if len(self.hits) > HITS_KEPT:
-            del self.hits[next(iter(self.hits))]
+        self.hits.renew(container_id, fault)
 
     def _lost_power(self, host: str) -> None:
         for fault in [*self.present]:

@@ -11,6 +11,7 @@ from dataclasses import replace
 from ipaddress import ip_address
 
 from orrery.kernel import SECOND, Event, Host, MessageDropped, MessageReceived, MessageSent, RpcError, TraceEvent, sleep
+from orrery.kernel.bounded import BoundedDict
 from orrery.kernel.trace import json_of
 from orrery.machinery.ip_families import without_port
 from orrery.machinery.portable import address_text, utc_time
@@ -42,7 +43,7 @@ class PacketCapture:
         self._keeps = parse_filter(words, self._resolve)
         self._coming: dict[int, Packet] = {}  # messages in flight to this host
         self._sent: dict[tuple[str, str, int, str, int], int] = {}  # bytes so far, by direction
-        self._queries: dict[int, DnsQuery] = {}  # the latest, by call
+        self._queries = BoundedDict[int, DnsQuery](_MAX_KEPT)  # the latest, by call
         self._count, self._lines, self._has_lines = 0, list[str](), Event(host.kernel)
 
     @property
@@ -98,8 +99,6 @@ class PacketCapture:
             return
         if isinstance(message.body, DnsQuery):
             self._queries[message.call] = message.body
-            if len(self._queries) > _MAX_KEPT:
-                del self._queries[next(iter(self._queries))]
         elif message.protocol == "dns" and message.call not in self._queries:
             return  # it was asked before the capture began
         ends = [self._kernel.find_process(component) for component in (message.source, message.target)]

@@ -1,12 +1,12 @@
 """The objects of a run as lists and trees at an instant, and the differences between their versions."""
 
-from collections import OrderedDict
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 import yaml
 
 from orrery.kernel import SECOND, Kernel
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.encoding.bodies import ObjectDumper
 from orrery.machinery.objects import controller_of, is_deleting, labels_of, meta, owners_of, uid_of
 from orrery.machinery.resources import EVENTS, RESOURCES, Resource
@@ -51,8 +51,8 @@ class Inventory:
     def __init__(self, kernel: Kernel, history: ObjectVersions) -> None:
         self._kernel = kernel
         self.history = history
-        self._rows: OrderedDict[tuple[str, int], ObjectRow] = OrderedDict()
-        self._documents: OrderedDict[tuple[str, int], dict[str, Any]] = OrderedDict()
+        self._rows = BoundedDict[tuple[str, int], ObjectRow](ROWS_KEPT)
+        self._documents = BoundedDict[tuple[str, int], dict[str, Any]](DOCUMENTS_KEPT)
 
     def kinds(self) -> tuple[KindView, ...]:
         return tuple(
@@ -95,8 +95,6 @@ class Inventory:
         found = self._documents.get(key)
         if found is None:
             found = self._documents[key] = self.history.document(past, version)
-            if len(self._documents) > DOCUMENTS_KEPT:
-                self._documents.popitem(last=False)
         return found
 
     def row(self, past: ObjectTimeline, version: StoredVersion) -> ObjectRow:
@@ -104,8 +102,6 @@ class Inventory:
         found = self._rows.get(key)
         if found is None:
             found = self._rows[key] = self._make_row(past, version)
-            if len(self._rows) > ROWS_KEPT:
-                self._rows.popitem(last=False)
         return found
 
     def ns_of(self, timestamp: object) -> int:

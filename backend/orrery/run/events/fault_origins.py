@@ -4,9 +4,9 @@ A lasting fault causes retries for hours, and most of these events are soon drop
 """
 
 from array import array
-from collections import OrderedDict
 
 from orrery.kernel import FlowStarted, TraceEvent
+from orrery.kernel.bounded import BoundedDict
 
 FAULTS_KEPT = 5_000
 NUMBERS_KEPT = 400_000  # recent events whose fault is known
@@ -17,10 +17,10 @@ class FaultOrigins:
     """The fault behind each event, by number."""
 
     def __init__(self) -> None:
-        self.faults: OrderedDict[int, TraceEvent] = OrderedDict()  # by number, the oldest first
+        self.faults = BoundedDict[int, TraceEvent](FAULTS_KEPT)  # by number, the oldest first
         self._first = 0  # the number of the event that `_recent` begins with; it is empty until the first fault
         self._recent = array("q")
-        self._older: OrderedDict[int, int] = OrderedDict()
+        self._older = BoundedDict[int, int](CAUSES_KEPT)
 
     def add(self, event: TraceEvent) -> int:
         """Adds the next event; returns the number of the fault behind it, 0 if there is none."""
@@ -33,8 +33,6 @@ class FaultOrigins:
         fault = self._of(event.parent) if event.parent else 0
         if is_fault:
             self.faults[event.id] = event
-            if len(self.faults) > FAULTS_KEPT:
-                self.faults.popitem(last=False)
             recent.append(event.id)
         else:
             recent.append(fault)
@@ -55,10 +53,5 @@ class FaultOrigins:
             return fault
         fault = self._recent[at]
         if fault and len(self._recent) - at > NUMBERS_KEPT >> 1:  # still named as a cause, and probably again
-            self._remember(cause, fault)
+            self._older[cause] = fault
         return fault
-
-    def _remember(self, cause: int, fault: int) -> None:
-        self._older[cause] = fault
-        if len(self._older) > CAUSES_KEPT:
-            self._older.popitem(last=False)

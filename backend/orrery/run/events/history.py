@@ -9,7 +9,7 @@ class.
 """
 
 import heapq
-from collections import Counter, OrderedDict, deque
+from collections import Counter, deque
 from collections.abc import Iterator
 from operator import attrgetter
 from typing import Any
@@ -38,6 +38,7 @@ from orrery.kernel import (
     TraceEvent,
     encode,
 )
+from orrery.kernel.bounded import BoundedDict
 from orrery.node.events import RequestEnded, ServiceRouted
 from orrery.node.ignored import SettingsIgnored
 from orrery.records.event_details import EventBrief, EventView
@@ -74,7 +75,7 @@ class EventHistory:
         self.counts: Counter[str] = Counter()  # kept events by type, without heartbeats
         self._counted: deque[str] = deque()  # for each of `_flow_events`, its type in `counts` or ""
         self._origins = FaultOrigins()
-        self._writers: OrderedDict[int, TraceEvent] = OrderedDict()
+        self._writers = BoundedDict[int, TraceEvent](WRITERS_UNPACKED)
         kernel.trace.subscribe(self._on_event)
 
     def save_memory(self) -> None:
@@ -245,8 +246,6 @@ class EventHistory:
         if event.flow or not quiet:
             if role in (API_REQUEST, RECONCILED):
                 self._writers[event.id] = event
-                if len(self._writers) > WRITERS_UNPACKED:
-                    self._writers.popitem(last=False)
             if not quiet:
                 self.counts[event.TYPE] += 1
             self._counted.append("" if quiet else event.TYPE)

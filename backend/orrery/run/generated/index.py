@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orrery.etcd.events import EtcdApplied
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.generated_names import SUFFIX, UID, stem_of
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import EVENTS, LEASES, PERSISTENTVOLUMES, PODS, SERVICES, Resource
@@ -53,8 +54,8 @@ class GeneratedIndex:
     def __init__(self, objects: Objects) -> None:
         self._by_id: dict[str, GeneratedObject] = {}
         self._by_value: dict[str, tuple[GeneratedObject, str]] = {}
-        self._counts: dict[str, int] = {}
-        self._deleted: dict[str, None] = {}
+        self._counts = BoundedDict[str, int](MOST_REMEMBERED)
+        self._deleted = BoundedDict[str, None](MOST_REMEMBERED)
         objects.watch(self._on_object)
 
     def __iter__(self) -> Iterator[GeneratedObject]:
@@ -85,7 +86,7 @@ class GeneratedIndex:
         if after is None:
             del self._by_id[key]
             if known.numbers:
-                _remember(self._deleted, stored.name, None)
+                self._deleted.renew(stored.name, None)
 
     def _set_values(self, known: GeneratedObject, values: dict[str, str]) -> None:
         for name, value in known.values.items():
@@ -101,7 +102,7 @@ class GeneratedIndex:
         owners = [dig(document, "spec", "claimRef"), *_list(document, "metadata", "ownerReferences")]
         owner = next(filter(None, (self._by_value.get(str(dig(each, "uid"))) for each in owners)), (None,))[0]
         family = f"{owner.family}/{kind}/{stem}" if owner else f"{stored.namespace}/{kind}/{stem}"
-        _remember(self._counts, family, self._counts.get(family, 0) + 1)
+        self._counts.renew(family, self._counts.get(family, 0) + 1)
         return GeneratedObject(stored, family, (*(owner.numbers if owner else ()), self._counts[family]))
 
 
@@ -151,10 +152,3 @@ def _key(name: str, value: str) -> str:
 def _list(document: Any, *path: str) -> list[Any]:
     found = dig(document, *path)
     return found if isinstance(found, list) else []
-
-
-def _remember(kept: dict[str, Any], key: str, value: Any) -> None:
-    kept.pop(key, None)
-    kept[key] = value
-    if len(kept) > MOST_REMEMBERED:
-        del kept[next(iter(kept))]

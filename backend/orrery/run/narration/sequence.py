@@ -6,7 +6,6 @@ step is the nearest step among its causes. `pod_creation` finds the lecture's si
 The page asks for a growing flow again and again, so each request continues where the last one ended.
 """
 
-from collections import OrderedDict
 from collections.abc import Callable
 
 from orrery.apiserver.events import RequestAuthorized
@@ -28,6 +27,7 @@ from orrery.kernel import (
     TraceEvent,
     localized,
 )
+from orrery.kernel.bounded import BoundedDict
 from orrery.node.events import ContainerChanged, ImagePulled, SandboxChanged
 from orrery.records.flows import MessageOutcome
 from orrery.records.sequence import LectureStep, PodCreation, SequenceReply, SequenceStep
@@ -60,7 +60,7 @@ class Sequences:
         self._flows = flows
         self._watches = watches
         self._outlines = outlines
-        self._read: OrderedDict[int, _Flow] = OrderedDict()
+        self._read = BoundedDict[int, _Flow](FLOWS_KEPT)
 
     def reply(self, flow: int, after: int = 0) -> SequenceReply:
         """The steps of a flow after an event, and everything about earlier steps that may have changed."""
@@ -69,8 +69,6 @@ class Sequences:
             raise KeyError(flow)
         read = self._read.setdefault(flow, _Flow(self._watches.opened))
         self._read.move_to_end(flow)
-        while len(self._read) > FLOWS_KEPT:
-            self._read.popitem(last=False)
         for event in self._history.all_of_flow(flow, read.upto):
             read.feed(event)
         steps = read.steps[read.index_after(after):]

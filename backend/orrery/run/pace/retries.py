@@ -2,6 +2,7 @@
 
 from orrery.apiserver.events import RequestAudited
 from orrery.kernel import SECOND, FlowStarted, MessageSent
+from orrery.kernel.bounded import BoundedDict
 
 RETRY_NS = 10 * SECOND  # later than this after a failure, the same request is a new one
 KEPT = 64
@@ -13,14 +14,12 @@ class Retries:
     """Remembers the latest KEPT requests, and which of them have failed."""
 
     def __init__(self) -> None:
-        self._titles: dict[int, str] = {}  # by flow
-        self._failed_ns: dict[str, int] = {}  # by title
+        self._titles = BoundedDict[int, str](KEPT)  # by flow
+        self._failed_ns = BoundedDict[str, int](KEPT)  # by title
 
     def begin(self, flow: FlowStarted) -> bool:
         """Records a new request; returns whether it is a retry."""
         self._titles[flow.flow] = flow.title
-        if len(self._titles) > KEPT:
-            del self._titles[next(iter(self._titles))]
         failed_ns = self._failed_ns.get(flow.title)
         return failed_ns is not None and flow.time_ns - failed_ns < RETRY_NS
 
@@ -42,5 +41,3 @@ class Retries:
         title = self._titles.get(flow)
         if title is not None:
             self._failed_ns[title] = time_ns
-            if len(self._failed_ns) > KEPT:
-                del self._failed_ns[next(iter(self._failed_ns))]

@@ -8,6 +8,7 @@ from weakref import WeakKeyDictionary
 import orjson
 
 from orrery.kernel import localized
+from orrery.kernel.bounded import BoundedDict
 from orrery.records.saved import AnswersRequest, DetailsReply, DetailsRequest
 from orrery.runner.api.details import Detail, DetailCollector, answer_at
 from orrery.runner.contents import returns
@@ -24,7 +25,7 @@ MOST_BYTES = 400_000  # of one reply, so that the page can stop close to its lim
 routes = Routes()
 
 _busy_until_s: WeakKeyDictionary[LiveRun, float] = WeakKeyDictionary()
-_collecting: WeakKeyDictionary[LiveRun, dict[str, tuple[DetailCollector, Iterator[Detail | None]]]]
+_collecting: WeakKeyDictionary[LiveRun, BoundedDict[str, tuple[DetailCollector, Iterator[Detail | None]]]]
 _collecting = WeakKeyDictionary()
 
 
@@ -52,12 +53,10 @@ def details(live_run: LiveRun, asked: DetailsRequest) -> HttpReply:
 
     The response is null after a cancellation.
     """
-    known = _collecting.setdefault(live_run, {})
+    known = _collecting.setdefault(live_run, BoundedDict(MOST_COLLECTING))
     if asked.action == "begin":
         collector = DetailCollector(live_run, asked.from_ns, asked.to_ns, is_thorough=True)
         known[asked.holder] = collector, _collect(live_run, collector, asked)
-        if len(known) > MOST_COLLECTING:
-            del known[next(iter(known))]
     if asked.action == "cancel":
         known.pop(asked.holder, None)
         return HttpReply(b"null")

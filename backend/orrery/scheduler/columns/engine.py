@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from orrery.kernel.bounded import BoundedDict
 from orrery.kernel.kept_json import kept_json
 from orrery.machinery.storage.volumes import uses_storage
 from orrery.scheduler.columns.column import NotInColumns
@@ -33,7 +34,7 @@ class Engine:
         self.problems: list[str] = []
         self.least_nodes = least_nodes
         self._table = Table()
-        self._results: dict[tuple[int, bytes], NodeResults | None] = {}
+        self._results = BoundedDict[tuple[int, bytes], NodeResults | None](_MAX_RESULTS)
         self._frameworks: dict[int, Framework] = {}  # by id; keeping them makes the ids unique
         self._epoch = -1
         self._key = (-1, b"")
@@ -90,8 +91,6 @@ class Engine:
                 results = NodeResults(pod, snapshot, framework, self._table)
             except NotInColumns:
                 results = None
-            while len(self._results) >= _MAX_RESULTS:
-                del self._results[next(iter(self._results))]
         self._results[key] = results
         return results
 

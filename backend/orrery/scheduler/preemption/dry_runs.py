@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 
 import orjson
 
+from orrery.kernel.bounded import BoundedDict
 from orrery.kernel.kept_json import kept_json
 from orrery.machinery.objects import Document
 from orrery.scheduler.filtering import Checks
@@ -79,7 +80,7 @@ class DryRuns:
     """The dry runs of one profile. Snapshots may come in any order."""
 
     def __init__(self) -> None:
-        self._by_kind: dict[bytes, _KnownDryRuns] = {}
+        self._by_kind = BoundedDict[bytes, _KnownDryRuns](_MAX_KINDS)
         self._budgets: tuple[Document, ...] = ()
 
     def runner_for(self, pod: PodInfo, checks: Checks, snapshot: Snapshot) -> DryRunner:
@@ -91,8 +92,6 @@ class DryRuns:
         if all(check.is_local for _, check in checks):
             kind = kept_json((pod.namespace, pod.spec), option=orjson.OPT_SORT_KEYS)
             known = self._by_kind.pop(kind, None) or _KnownDryRuns(lambda node: _plan(pod, node, checks))
-            while len(self._by_kind) >= _MAX_KINDS:
-                del self._by_kind[next(iter(self._by_kind))]
             self._by_kind[kind] = known
         return DryRunner(pod, checks, snapshot, [Budget(each) for each in snapshot.budgets], known)
 

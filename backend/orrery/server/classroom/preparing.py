@@ -9,6 +9,7 @@ import logging
 from collections.abc import Callable, Sequence
 
 from orrery.kernel import localized
+from orrery.kernel.bounded import BoundedDict
 from orrery.records.prepared import Preparation
 from orrery.records.texts import words
 from orrery.runner.cores import usable_cores
@@ -68,7 +69,7 @@ class Preparer:
     def __init__(self, manager: RunManager, cache: SectionCache) -> None:
         self._manager, self._cache = manager, cache
         self.recorders = Recorders(manager)
-        self._known: dict[str, tuple[Section, int]] = {}  # with the seed
+        self._known = BoundedDict[str, tuple[Section, int]](MOST_KNOWN)  # with the seed
         self._sections: dict[str, PreparedSection] = {}  # the one that was used last comes last
         self._queue: list[str] = []
         self._working: dict[str, asyncio.Task[None]] = {}
@@ -79,10 +80,7 @@ class Preparer:
         """The key by which pages can ask for the section from now on."""
         seed = self._manager.seed
         key = key_of(section, seed)
-        self._known.pop(key, None)
-        self._known[key] = (section, seed)
-        if len(self._known) > MOST_KNOWN:
-            del self._known[next(iter(self._known))]
+        self._known.renew(key, (section, seed))
         return key
 
     def prepare(self, keys: Sequence[str]) -> Preparation:

@@ -9,6 +9,7 @@ from typing import Any
 from orrery.apiserver.events import RequestAudited
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import InputTaken, TraceEvent
+from orrery.kernel.bounded import BoundedDict
 from orrery.records.exercises import StudentAction
 from orrery.run.actions.user_actions import WRITES
 from orrery.run.facts.objects.stored import Stored
@@ -43,7 +44,8 @@ class StudentActions:
         self._in_background: StudentAction | None = None  # the last line that has started a job
         self._typed: deque[tuple[int, StudentAction]] = deque(maxlen=KEPT)  # with the session, until the command begins
         self._running: dict[int, tuple[TypedCommand, StudentAction]] = {}  # by session, the latest last
-        self._written_ns: dict[tuple[str, ...], int] = {}  # by resource, namespace and name; also by the first two
+        # by resource, namespace and name; also by the first two
+        self._written_ns = BoundedDict[tuple[str, ...], int](KEPT)
         self._save = (0, 0)  # the session whose editor last asked to save, and when
         run.kernel.trace.subscribe(self._on_event)
         run.projections.objects.watch(self._on_object)
@@ -81,10 +83,7 @@ class StudentActions:
         if (stored := after or before) is not None:
             place = (stored.resource.plural, stored.namespace)
             for key in (place, (*place, stored.name)):
-                self._written_ns.pop(key, None)
-                self._written_ns[key] = event.time_ns
-            while len(self._written_ns) > KEPT:
-                del self._written_ns[next(iter(self._written_ns))]
+                self._written_ns.renew(key, event.time_ns)
 
     def _on_write(self, event: RequestAudited, latest: StudentAction) -> None:
         """A dry run, and a patch that leaves its object as it is, are answered like a change, but store nothing."""

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from orrery.kernel import MILLISECOND, SECOND, MessageReceived, MessageSent
+from orrery.kernel.bounded import BoundedDict
 from orrery.node.events import RequestEnded
 from orrery.userland.dns import DnsQuery
 from orrery.userland.http import HttpPage
@@ -35,20 +36,20 @@ class RequestTracker:
     so the answer counts as that of the Pod behind them."""
 
     def __init__(self) -> None:
-        self._flying: dict[int, tuple[str, str]] = {}  # by message: who has made the answer, and its text
-        self._arrived: dict[str, tuple[int, str, str]] = {}  # by receiver: the same, after the time
-        self._queries: dict[str, int] = {}  # by process, since its last request
+        self._flying = BoundedDict[int, tuple[str, str]](MOST_TRACKED)  # by message: the answer's maker and text
+        self._arrived = BoundedDict[str, tuple[int, str, str]](MOST_TRACKED)  # by receiver: the same, after the time
+        self._queries = BoundedDict[str, int](MOST_TRACKED)  # by process, since its last request
 
     def sent(self, message: MessageSent) -> None:
         if type(message.body) is HttpPage:
             maker, _ = self.answer_at(message.source, message.time_ns)
-            _keep(self._flying, message.message, (maker or message.source, message.body.text[:LONGEST_TEXT]))
+            self._flying.renew(message.message, (maker or message.source, message.body.text[:LONGEST_TEXT]))
         elif type(message.body) is DnsQuery:
-            _keep(self._queries, message.source, self._queries.get(message.source, 0) + len(message.body.types))
+            self._queries.renew(message.source, self._queries.get(message.source, 0) + len(message.body.types))
 
     def received(self, event: MessageReceived) -> None:
         if (answer := self._flying.pop(event.message, None)) is not None:
-            _keep(self._arrived, event.source, (event.time_ns, *answer))
+            self._arrived.renew(event.source, (event.time_ns, *answer))
 
     def answer_at(self, receiver: str, now_ns: int) -> tuple[str, str]:
         """The maker (HOST/POD) and the text of the answer that has just arrived; empty if none has."""
@@ -57,13 +58,6 @@ class RequestTracker:
 
     def take_queries(self, process: str) -> int:
         return self._queries.pop(process, 0)
-
-
-def _keep(kept: dict[Any, Any], key: object, value: object) -> None:
-    kept.pop(key, None)
-    kept[key] = value
-    if len(kept) > MOST_TRACKED:
-        del kept[next(iter(kept))]
 
 
 @dataclass(slots=True)

@@ -11,6 +11,7 @@ from orrery.images.addons.coredns.forward import Forwarder, PluginFailure, Quest
 from orrery.images.addons.coredns.metrics import DnsMetrics
 from orrery.images.addons.coredns.services import ServiceRecords
 from orrery.kernel import SECOND, Process
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.digits import is_decimal
 from orrery.machinery.resource import Resource
 from orrery.machinery.resources import ENDPOINTSLICES, NAMESPACES, PODS, SERVICES
@@ -109,7 +110,7 @@ class PluginChain:
         self._metrics = metrics
         self._process = process
         self._caches = caches
-        self._cached: dict[Question, tuple[int, DnsAnswer]] = {}
+        self._cached = BoundedDict[Question, tuple[int, DnsAnswer]](MAX_CACHE)
         self._asks = self._built(_ORDER)
         self._would_ask = self._built(_ORDER | _WITHOUT_EFFECTS)
 
@@ -183,8 +184,6 @@ class PluginChain:
             is_off = any(which == kind and covers(zone, question.name) for kind, zone in disabled)
             if answer.code in (NOERROR, NXDOMAIN) and not is_off and any(covers(zone, question.name) for zone in zones):
                 lives_s = min([most_s, *(record.ttl for record in answer.records)])
-                if len(self._cached) >= MAX_CACHE:
-                    del self._cached[next(iter(self._cached))]
                 self._cached[question] = (self._process.now_ns + lives_s * SECOND, answer)
             return answer
 

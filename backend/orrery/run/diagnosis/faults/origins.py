@@ -15,6 +15,7 @@ from orrery.kernel import (
     ProcessStarted,
     TraceEvent,
 )
+from orrery.kernel.bounded import BoundedDict
 from orrery.kernel.faults.hosts import SHUTDOWN
 from orrery.machinery.objects import (
     controller_of,
@@ -70,10 +71,11 @@ class Origins:
 
     def __init__(self, kernel: Kernel, objects: Objects) -> None:
         self._kernel, self._objects = kernel, objects
-        self._faults: dict[str, int] = {}  # by host, process, disk, or a node's rules: the last input that broke it
+        # by host, process, disk, or a node's rules: the last input that broke it
+        self._faults = BoundedDict[str, int](EDITS_KEPT)
         self._links: dict[str, dict[str, int]] = {}  # by link and the fault that it has now
-        self._edits: dict[str, dict[str, FieldEdit]] = {}  # by key in etcd and field of the spec
-        self._departures: dict[str, Departure] = {}  # by uid, and by address
+        self._edits = BoundedDict[str, dict[str, FieldEdit]](EDITS_KEPT)  # by key in etcd and field of the spec
+        self._departures = BoundedDict[str, Departure](DEPARTURES_KEPT)  # by uid, and by address
         self.version = 0
         objects.watch(self._changed)
 
@@ -156,7 +158,7 @@ class Origins:
             return
         ends_with_host = bool(name) and not self._kernel.hosts[host].up
         if not ends_with_host and (flow := self._injected(event)):
-            _keep(self._faults, event.source, flow, EDITS_KEPT)
+            self._faults.renew(event.source, flow)
         else:
             self._faults.pop(event.source, None)
 
@@ -191,7 +193,7 @@ class Origins:
             old, new = _fields(before), _fields(after)
             if changed := [name for name in old | new if old.get(name) != new.get(name)]:
                 key, edit = either.resource.key(either.namespace, either.name), FieldEdit(event.time_ns, event.flow)
-                _keep(self._edits, key, self._edits.get(key, {}) | dict.fromkeys((WHOLE, *changed), edit), EDITS_KEPT)
+                self._edits.renew(key, self._edits.get(key, {}) | dict.fromkeys((WHOLE, *changed), edit))
 
     def _departed(self, flow: int, pod: Stored) -> None:
         reason = dig(find_condition(pod.document, "DisruptionTarget"), "reason", default="")
@@ -200,7 +202,7 @@ class Origins:
         cordon = self.edit(NODES, "", name, "unschedulable") if is_cordoned else None
         departure = Departure(pod, name, reason, flow, cordon, self.of_fault(f"disk {name}"))
         for key in filter(None, (uid_of(pod.document), dig(pod.document, "status", "podIP"))):
-            _keep(self._departures, key, departure, DEPARTURES_KEPT)
+            self._departures.renew(key, departure)
 
 
 def _stays(pod: Stored) -> bool:
@@ -209,10 +211,3 @@ def _stays(pod: Stored) -> bool:
 
 def _fields(stored: Stored | None) -> dict[str, Any]:
     return (stored.document.get("spec") or stored.document.get("data") or {}) if stored is not None else {}
-
-
-def _keep(kept: dict[str, Any], key: str, value: object, most: int) -> None:
-    kept.pop(key, None)
-    kept[key] = value
-    if len(kept) > most:
-        del kept[next(iter(kept))]

@@ -12,6 +12,7 @@ from orrery.etcd.requests.kv import DeleteRange, Put, Range, Txn
 from orrery.etcd.requests.lease import LeaseKeepAlive
 from orrery.etcd.requests.maintenance import HashKv
 from orrery.kernel import MessageSent, ProcessExited, ProcessHung, ProcessResumed, ProcessStarted
+from orrery.kernel.bounded import BoundedDict
 from orrery.run.facts.handlers import Handlers
 
 CALLS_KEPT = 200
@@ -78,7 +79,7 @@ class ClusterRestore:
 
 class EtcdActivity:
     def __init__(self) -> None:
-        self.calls: dict[int, ClientCall] = {}
+        self.calls = BoundedDict[int, ClientCall](CALLS_KEPT)
         self.changes: deque[KeyChange] = deque(maxlen=CHANGES_KEPT)
         self.leases: dict[int, LeaseLife] = {}
         self.outages: deque[ClientOutage] = deque(maxlen=LEASES_KEPT)
@@ -114,8 +115,6 @@ class EtcdActivity:
                 self.leases[body.lease].holder = event.source
             if not event.quiet:
                 self.calls[event.call] = ClientCall(event.time_ns, event.source, event.target, body)
-                if len(self.calls) > CALLS_KEPT:
-                    del self.calls[next(iter(self.calls))]
 
     def _applied(self, event: EtcdApplied) -> None:
         if event.revision <= self._revision:

@@ -12,6 +12,7 @@ from orrery.images.addons.events import (
     TargetsChanged,
 )
 from orrery.kernel import SECOND, ProcessExited, TraceEvent
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS
 from orrery.records.addons import (
@@ -39,7 +40,7 @@ ALERTS_SHOWN = 8
 NOTIFICATIONS_KEPT = 4
 TEXT_LONGEST = 240
 
-Names = dict[tuple[str, str, tuple[str, ...]], NameView]  # by client, name and types; the newest comes last
+Names = BoundedDict[tuple[str, str, tuple[str, ...]], NameView]  # by client, name and types; the newest comes last
 
 
 class Addons(InteriorProjection):
@@ -78,7 +79,8 @@ class Addons(InteriorProjection):
             self._pods[address] = after.name
 
     def _name_answered(self, event: NameAnswered) -> None:
-        names, key = self._names.setdefault(event.source, {}), (event.client, event.name, event.types)
+        names = self._names.setdefault(event.source, BoundedDict(NAMES_KEPT))
+        key = (event.client, event.name, event.types)
         before, records = names.get(key), tuple(text[:TEXT_LONGEST] for text in event.records[:RECORDS_SHOWN])
         is_same = before is not None and (before.code, before.count) == (event.code, len(event.records))
         if before is not None and is_same and event.time_ns - before.t_ns < SECOND:
@@ -88,8 +90,6 @@ class Addons(InteriorProjection):
             client=self._pods.get(event.client, event.client), name=event.name[:TEXT_LONGEST], types=event.types,
             code=event.code, records=records, count=len(event.records), t_ns=event.time_ns,
         )
-        if len(names) > NAMES_KEPT:
-            del names[next(iter(names))]
         self._show(event, "names", lambda: NamesPart(names=tuple(reversed(names.values()))))
 
     def _dashboard_started(self, event: DashboardStarted) -> None:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 from orrery.controllers.events import LoopStarted, Reconciled, WorkChanged, ZonesChanged
 from orrery.kernel import ProcessExited
+from orrery.kernel.bounded import BoundedDict
 from orrery.records.interiors import ControllerPart, LoopsPart, LoopView, ReconciledView, ZonesPart, ZoneView
 from orrery.records.texts import localize
 from orrery.run.facts.handlers import Handlers
@@ -26,7 +27,7 @@ class _Loop:
     last_key: str = ""
     last_ns: int = 0
     acted: int = 0
-    failures: dict[str, str] = field(default_factory=dict)  # by key; the newest comes last
+    failures: BoundedDict[str, str] = field(default_factory=lambda: BoundedDict(FAILURES_KEPT))  # by key
     actions: deque[ReconciledView] = field(default_factory=lambda: deque(maxlen=ACTS_KEPT))
 
 
@@ -75,8 +76,6 @@ class ControllerManagers(InteriorProjection):
         if event.change == "failed":
             loop.failed += 1
             loop.failures[event.key] = f"{event.key}: {event.reason}"[:FAILURE_LONGEST]
-            if len(loop.failures) > FAILURES_KEPT:
-                del loop.failures[next(iter(loop.failures))]
 
     def _reconciled(self, event: Reconciled) -> None:
         loop = self._loop(event.time_ns, event.source, event.controller)

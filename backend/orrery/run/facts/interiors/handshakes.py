@@ -6,6 +6,7 @@ from orrery.client.events import TlsHandshake
 from orrery.client.tls import MAX_SEEN
 from orrery.etcd.events import EtcdHandshake
 from orrery.kernel import ProcessExited
+from orrery.kernel.bounded import BoundedDict
 from orrery.records.interiors import HandshakePart, HandshakeStep
 from orrery.run.facts.handlers import Handlers
 from orrery.run.facts.interiors.interior import InteriorProjection
@@ -19,7 +20,7 @@ class Handshakes(InteriorProjection):
     def __init__(self, store: RecordStore) -> None:
         super().__init__(store)
         self._kept: dict[str, dict[int, str]] = {}  # by component and event: the other side
-        self._earlier: dict[str, dict[int, TlsHandshake]] = {}  # by component: those that requests can bring back
+        self._earlier: dict[str, BoundedDict[int, TlsHandshake]] = {}  # by component: those that can come back
 
     def handlers(self) -> Handlers:
         return {TlsHandshake: self._shook_hands, EtcdHandshake: self._shook_hands, RequestAuthorized: self._used}
@@ -31,10 +32,7 @@ class Handshakes(InteriorProjection):
 
     def _shook_hands(self, event: TlsHandshake | EtcdHandshake) -> None:
         if isinstance(event, TlsHandshake) and not event.client.startswith(COMPONENT_PREFIXES):
-            earlier = self._earlier.setdefault(event.source, {})
-            earlier[event.id] = event
-            if len(earlier) > MAX_SEEN:
-                del earlier[next(iter(earlier))]
+            self._earlier.setdefault(event.source, BoundedDict(MAX_SEEN))[event.id] = event
         self._show(event.time_ns, event)
 
     def _used(self, request: RequestAuthorized) -> None:
@@ -43,7 +41,7 @@ class Handshakes(InteriorProjection):
         kept = self._kept.get(request.source, {})
         if request.handshake in kept:
             kept[request.handshake] = kept.pop(request.handshake)
-        elif earlier := self._earlier.get(request.source, {}).get(request.handshake):
+        elif (known := self._earlier.get(request.source)) and (earlier := known.get(request.handshake)):
             self._show(request.time_ns, earlier)
 
     def _show(self, t_ns: int, event: TlsHandshake | EtcdHandshake) -> None:

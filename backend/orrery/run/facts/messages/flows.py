@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import cast
 
 from orrery.kernel import FlowStarted, MessageDelayed, MessageDropped, MessageReceived, MessageSent, TraceEvent
+from orrery.kernel.bounded import BoundedDict
 from orrery.records.flows import FlowKind, FlowRecord
 from orrery.run.events.flow_titles import FlowTitle, parse_title
 from orrery.run.facts.handlers import Handlers
@@ -35,7 +36,7 @@ class Flows:
     def __init__(self, store: RecordStore) -> None:
         self._store = store
         self._flow_of: dict[int, int] = {}  # by message in flight
-        self.by_number: dict[int, Flow] = {}
+        self.by_number = BoundedDict[int, Flow](FLOWS_KEPT)
 
     def handlers(self) -> Handlers:
         return {
@@ -47,10 +48,7 @@ class Flows:
         }
 
     def _started(self, event: FlowStarted) -> None:
-        self.by_number[event.flow] = _new_flow(event)
-        if len(self.by_number) > FLOWS_KEPT:
-            oldest = next(iter(self.by_number))
-            del self.by_number[oldest]
+        for oldest, _ in self.by_number.put(event.flow, _new_flow(event)):
             self._store.touch(event.time_ns, f"flow/{oldest}", lambda: None)
         self._touch(event.time_ns, event.flow)
 

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 from orrery.etcd.requests.kv import Txn
 from orrery.kernel import Kernel, MessageDropped, MessageSent, localized
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.objects import dig, is_deleting
 from orrery.machinery.resources import by_name
 from orrery.records.base import ProtocolName
@@ -60,10 +61,10 @@ class Hops:
         self._kernel = kernel
         self.added: list[Hop] = []
         self._hops: dict[_Key, Hop] = {}
-        self._calls: dict[int, tuple[int, Hop]] = {}  # unanswered requests: by call, the last message and the hop
+        self._calls = BoundedDict[int, tuple[int, Hop]](CALLS_KEPT)  # unanswered calls: their last message and hop
         self._begun_anew = 0  # a flow
         self._removing: dict[int, None] = {}  # the latest flows in which kubectl has deleted or evicted
-        self._news: dict[tuple[int, str], Hop | None] = {}  # by flow and manager; None: drawn
+        self._news = BoundedDict[tuple[int, str], Hop | None](CALLS_KEPT)  # by flow and manager; None: drawn
 
     def handlers(self) -> Handlers:
         return {MessageSent: self._sent, MessageDropped: self._dropped}
@@ -142,8 +143,6 @@ class Hops:
 
     def _await(self, event: MessageSent, hop: Hop) -> None:
         self._calls[event.call] = (event.message, hop)
-        if len(self._calls) > CALLS_KEPT:
-            del self._calls[next(iter(self._calls))]
 
     def _answered(self, event: MessageSent) -> None:
         asked = self._calls[event.call][1]
@@ -179,8 +178,6 @@ class Hops:
             first = self._news.setdefault((event.flow, role), hop)
             if first is not None and first.key == hop.key:
                 self._news[event.flow, role] = hop
-            if len(self._news) > CALLS_KEPT:
-                del self._news[next(iter(self._news))]
         elif _gives_work(role, str(change.get("type")), document) and self._is_active(event.target):
             self._add(self._on_its_way(hop, event))
 

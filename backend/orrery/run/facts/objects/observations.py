@@ -4,10 +4,10 @@ The last EACH_KEPT observations of each object and observer are kept, so that th
 """
 
 from bisect import bisect_right
-from collections import OrderedDict
 from dataclasses import dataclass
 
 from orrery.controllers.events import Reconciled, WorkChanged
+from orrery.kernel.bounded import BoundedDict
 from orrery.node.events import ContainerChanged, PodWorkerChanged, ProbeResult, SandboxChanged
 from orrery.run.events.titles import PodEvent, pod_state
 from orrery.run.facts.handlers import Handlers
@@ -34,8 +34,8 @@ class Observations:
     """The observations by (observer, key of the object)."""
 
     def __init__(self) -> None:
-        self._acted: OrderedDict[tuple[str, str], list[Observation]] = OrderedDict()
-        self._looked: OrderedDict[tuple[str, str], list[Observation]] = OrderedDict()
+        self._acted = BoundedDict[tuple[str, str], list[Observation]](KEYS_KEPT)
+        self._looked = BoundedDict[tuple[str, str], list[Observation]](KEYS_KEPT)
 
     def handlers(self) -> Handlers:
         return {
@@ -70,15 +70,13 @@ class Observations:
 
 
 def _keep(
-    kept: OrderedDict[tuple[str, str], list[Observation]], key: tuple[str, str], observation: Observation
+    kept: BoundedDict[tuple[str, str], list[Observation]], key: tuple[str, str], observation: Observation
 ) -> None:
     mine = kept.setdefault(key, [])
     mine.append(observation)
     if len(mine) > EACH_KEPT:
         del mine[0]
     kept.move_to_end(key)
-    if len(kept) > KEYS_KEPT:
-        kept.popitem(last=False)
 
 
 def _last(observations: list[Observation] | None, time_ns: int) -> Observation | None:

@@ -8,6 +8,7 @@ from orrery.apiserver.events import RequestAudited
 from orrery.controllers.events import WorkChanged
 from orrery.etcd.events import EtcdApplied, RaftLogChanged, RaftStateChanged
 from orrery.kernel import SECOND, MessageDropped, MessageSent
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import RequestEnded
@@ -40,7 +41,7 @@ class MetricSamples:
         self._queues: dict[str, tuple[int, int, int]] = {}  # by scheduler
         self._commit = 0
         self._appended = 0
-        self._appended_ns: dict[int, int] = {}  # by index: when the leader first sent the entry
+        self._appended_ns = BoundedDict[int, int](MAX_APPENDED)  # by index: when the leader first sent the entry
         self._beats: dict[tuple[str, str], int] = {}  # leader and follower: when the last heartbeat was sent
         self._answers: dict[int, tuple[int, int]] = {}  # message on its way back: when it arrives, the round trip
         objects.watch(self._changed)
@@ -119,8 +120,6 @@ class MetricSamples:
             for entry in body.entries:
                 self._appended_ns.setdefault(entry.index, event.time_ns)
             self._appended = body.entries[-1].index
-            while len(self._appended_ns) > MAX_APPENDED:
-                del self._appended_ns[next(iter(self._appended_ns))]
 
     def _dropped(self, event: MessageDropped) -> None:
         self._catch_up(event.time_ns)

@@ -8,6 +8,7 @@ from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
 from orrery.images.addons.events import NameAnswered
 from orrery.kernel import SECOND, MessageSent, TraceEvent, localized
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.digits import is_decimal
 from orrery.machinery.ip_families import without_port
 from orrery.machinery.objects import dig, uid_of
@@ -86,16 +87,16 @@ class Traffic:
     def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects) -> None:
         self._store = store
         self._cluster, self._objects = cluster, objects
-        self.ways: dict[TrafficWay, _Count] = {}
+        self.ways = BoundedDict[TrafficWay, _Count](WAYS_KEPT)
         self._late: dict[TrafficWay, None] = {}
         self._made = 0
         self._pods: dict[str, str] = {}     # by IP address
         self._clients: dict[str, Stored] = {}  # the same
-        self._former: dict[str, str] = {}   # the same for deleted Pods: old rules may still lead there
-        self._routes: dict[tuple[str, str], ServiceRouted] = {}  # by client and endpoint
+        self._former = BoundedDict[str, str](FORMER_PODS_KEPT)   # deleted Pods, to which old rules may still lead
+        self._routes = BoundedDict[tuple[str, str], ServiceRouted](OPEN_KEPT)  # by client and endpoint
         self._last_route: ServiceRouted | None = None
-        self._opening: dict[str, _Connection] = {}  # by the client's port
-        self._calls: dict[int, _Connection] = {}
+        self._opening = BoundedDict[str, _Connection](OPEN_KEPT)  # by the client's port
+        self._calls = BoundedDict[int, _Connection](OPEN_KEPT)
         self.on_failure: Callable[[FailedRequest], object] = lambda request: None
         objects.watch(self._changed)
         store.polls.append(self._show_late)
@@ -124,7 +125,7 @@ class Traffic:
             elif self._pods.get(each["ip"], address) == address:
                 self._pods.pop(each["ip"], None)
                 self._clients.pop(each["ip"], None)
-                _keep(self._former, each["ip"], address, FORMER_PODS_KEPT)
+                self._former.renew(each["ip"], address)
 
     def take_silent_failures(self) -> None:
         """No event reports them."""
@@ -142,7 +143,7 @@ class Traffic:
     def _routed(self, event: ServiceRouted) -> None:
         self._last_route = event
         if event.verdict == "DNAT":
-            _keep(self._routes, (event.client, event.endpoint), event, OPEN_KEPT)
+            self._routes.renew((event.client, event.endpoint), event)
         elif event.verdict == "ACCEPT":
             before = self._routes.get((event.client, event.destination))
             if before is not None and before.source == event.source:  # the Pod's own node only passes it on
@@ -219,7 +220,7 @@ class Traffic:
         connection = known.get(key)
         if connection is None or connection.at != event.source:
             connection = _Connection(event, without_port(body.source))
-            _keep(known, key, connection, OPEN_KEPT)
+            known.renew(key, connection)
         connection.sockets.append(body.destination)
         connection.at = event.target
 
@@ -286,17 +287,15 @@ class Traffic:
         if counted is None:
             self._made += 1
             counted = _Count(f"traffic/{self._made}", event.time_ns)
-        self.ways[way] = counted
         counted.count += 1
         counted.last_ns = event.time_ns
         if counted.count <= SHOWN_AT_ONCE:
             self._show(event.time_ns, way, counted)
         else:
             self._late[way] = None
-        if len(self.ways) > WAYS_KEPT:
-            oldest = next(iter(self.ways))
+        for oldest, dropped in self.ways.put(way, counted):
             self._late.pop(oldest, None)
-            self._store.touch(event.time_ns, self.ways.pop(oldest).id, lambda: None)
+            self._store.touch(event.time_ns, dropped.id, lambda: None)
 
     def _show_late(self) -> None:
         now_ns = self._cluster.kernel.now_ns
@@ -315,11 +314,3 @@ class Traffic:
 
 def _service(route: ServiceRouted) -> str:
     return route.service.partition(":")[0]
-
-
-def _keep(kept: dict[Any, Any], key: object, value: object, most: int) -> None:
-    """Adds an entry as the newest, and forgets the oldest."""
-    kept.pop(key, None)
-    kept[key] = value
-    if len(kept) > most:
-        del kept[next(iter(kept))]

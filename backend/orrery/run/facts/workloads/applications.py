@@ -8,6 +8,7 @@ from orrery.client import InformerCache
 from orrery.controllers.common.lookups import SelectorIndex, selected, users_of
 from orrery.controllers.network.services import service_selector
 from orrery.etcd.events import EtcdApplied
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.objects import Document, controller_of, dig, is_deleting, labels_of, name_of, namespace_of, uid_of
 from orrery.machinery.resources import ENDPOINTSLICES, NETWORKPOLICIES, PERSISTENTVOLUMECLAIMS, PODS, SERVICES
 from orrery.machinery.selectors import LabelSelector, from_object
@@ -33,7 +34,7 @@ class Applications:
         self._pods = InformerCache()
         self._selecting = {SERVICES: InformerCache(), NETWORKPOLICIES: InformerCache()}
         self._slices: dict[tuple[str, str], dict[str, Stored]] = {}  # by namespace and Service, and by name
-        self._gone: dict[str, None] = {}
+        self._gone = BoundedDict[str, None](GONE_KEPT)
         objects.watch(self._changed)
 
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
@@ -59,11 +60,8 @@ class Applications:
         self._store.touch(t_ns, _id(stored), lambda: self._record(stored))
 
     def _bury(self, t_ns: int, stored: Stored, role: AppRole) -> None:
-        self._gone[_id(stored)] = None
         self._store.touch(t_ns, _id(stored), lambda: AppRecord(**_identity(stored, role), gone_ns=t_ns))
-        if len(self._gone) > GONE_KEPT:
-            oldest = next(iter(self._gone))
-            del self._gone[oldest]
+        for oldest, _ in self._gone.put(_id(stored), None):
             self._store.touch(t_ns, oldest, lambda: None)
 
     def _pod_changed(self, t_ns: int, before: Stored | None, after: Stored | None) -> None:

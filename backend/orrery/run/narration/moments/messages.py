@@ -5,6 +5,7 @@ from typing import Any
 
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import MessageSent, localized
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.objects import Object, dig, is_deleting
 from orrery.machinery.resources import PODS, by_name
 from orrery.run.facts.messages.hops import API, CLIENT, ETCD, UPKEEP, Hop
@@ -21,7 +22,7 @@ class MessageMoments:
     def __init__(self, log: MomentLog, followed: FollowedPod) -> None:
         self._log = log
         self._followed = followed
-        self._told: dict[tuple[object, ...], None] = {}
+        self._told = BoundedDict[tuple[object, ...], None](KINDS_KEPT)
         self._awaits_write = 0  # the flow whose request of a person is not stored yet
 
     def sent(self, hop: Hop, event: MessageSent) -> None:
@@ -78,8 +79,6 @@ class MessageMoments:
         if kind in self._told:
             return False
         self._told[kind] = None
-        if len(self._told) > KINDS_KEPT:
-            del self._told[next(iter(self._told))]
         return True
 
 

@@ -4,6 +4,7 @@ from dataclasses import dataclass, field
 
 from orrery.apiserver.events import RequestAudited
 from orrery.kernel import SECOND, FlowStarted, MessageSent
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.objects import Object, is_deleting
 from orrery.machinery.wire import ApiRequest
 from orrery.run.events.flow_titles import parse_title
@@ -54,15 +55,13 @@ class PersonCommands:
     """The commands of the latest flows. What a container runs is routine work, and no command of a person."""
 
     def __init__(self) -> None:
-        self.by_flow: dict[int, PersonCommand] = {}
+        self.by_flow = BoundedDict[int, PersonCommand](FLOWS_KEPT)
         self._latest: PersonCommand | None = None  # that has asked to write
 
     def started(self, event: FlowStarted) -> PersonCommand | None:
         if ":" in event.source or " --rm " in event.title:  # with --rm, a person wants the output and not the Pod
             return None
         command = self.by_flow[event.flow] = PersonCommand(event, event.title, event.time_ns, flows=[event.flow])
-        if len(self.by_flow) > FLOWS_KEPT:
-            del self.by_flow[next(iter(self.by_flow))]
         return command
 
     def sent(self, event: MessageSent) -> None:

@@ -9,6 +9,7 @@ from orrery.apiserver.events import RequestAudited
 from orrery.client.events import LeadershipChanged, WaitReported
 from orrery.etcd.events import EtcdApplied, RaftStateChanged, VoteCast, VotesCounted
 from orrery.kernel import SECOND, FlowStarted, MessageSent, TraceEvent, localized
+from orrery.kernel.bounded import BoundedDict
 from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import EVENTS, LEASES
 from orrery.node.events import ContainerChanged, ProbeResult, SandboxChanged
@@ -51,7 +52,7 @@ class Stories:
     def __init__(self, store: RecordStore, sources: StorySources) -> None:
         self._store, self._sources = store, sources
         self._commands = PersonCommands()
-        self._kept: dict[str, LiveStory] = {}
+        self._kept = BoundedDict[str, LiveStory](STORIES_KEPT)
         self._tellings: list[_Telling] = []
         self._fault: ObservedFault | None = None  # its story begins once its effects are in place
         self._unanswered: list[PersonCommand] = []
@@ -77,7 +78,8 @@ class Stories:
         """Drops all stories, because what has happened so far was only a preparation."""
         for key in self._kept:
             self._store.touch(self._sources.now_ns, key, lambda: None)
-        self._commands, self._kept, self._tellings, self._unanswered = PersonCommands(), {}, [], []
+        self._kept.clear()
+        self._commands, self._tellings, self._unanswered = PersonCommands(), [], []
         self.latest = self._fault = None
 
     @contextmanager
@@ -127,9 +129,9 @@ class Stories:
             each.teller.is_latest = False
         if len(self._tellings) >= MOST_FOLLOWED:
             self._stop(self._tellings[0], _TOO_MANY)
-        story = self.latest = self._kept[teller.story.id] = teller.story
-        if len(self._kept) > STORIES_KEPT:
-            self._store.touch(story.began_ns, self._kept.pop(next(iter(self._kept))).id, lambda: None)
+        story = self.latest = teller.story
+        for oldest, _ in self._kept.put(story.id, story):
+            self._store.touch(story.began_ns, oldest, lambda: None)
         self._tellings.append(telling := _Telling(teller, command))
         self._due_ns = min(self._due_ns, self._sources.now_ns + LOOK_NS)
         self._call(telling, teller.look)

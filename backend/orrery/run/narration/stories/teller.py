@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from orrery.kernel import SECOND, TraceEvent, localized
+from orrery.kernel.bounded import BoundedDict
 from orrery.records.stories import StepActor, StepTopic
 from orrery.run.diagnosis.causes.sentences import with_causes
 from orrery.run.diagnosis.services.downtime import Downtime
@@ -53,7 +54,7 @@ class Storyteller:
         self.workloads: list[FollowedWorkload] = []
         self.placement = PlacementSteps(sources, story)
         self.is_latest = True
-        self._downtimes: dict[int, Downtime] = {}  # that the story has caused
+        self._downtimes = BoundedDict[int, Downtime](MOST_DOWNTIMES)  # that the story has caused
         self._earlier = [each for each in sources.availability.lasting() if not each.is_starting]  # that it may end
         self._unplaced = sources.unschedulable_pods()  # for which the action may make room
         self._seen: tuple[str, int] = ("", 0)  # what the obstacle is, and since when it is there
@@ -143,8 +144,6 @@ class Storyteller:
             follows = any(own.service == each.because and own.until_ns is None for own in self._downtimes.values())
             if (is_blamed or (is_new and follows)) and matters(each, self.sources.now_ns):
                 self._downtimes[each.number] = each
-        while len(self._downtimes) > MOST_DOWNTIMES:
-            del self._downtimes[next(iter(self._downtimes))]
 
     def harm(self) -> Harm | None:
         """Returns the lasting trouble that the story has caused for Services."""
