@@ -98,10 +98,10 @@ bench-release: $(VENV)/dev.stamp ## compare the speed of the current code with t
 	$(PY) tests/compat/release_speed.py $(ARGS)
 
 bench-browser: $(VENV)/dev.stamp browser ## measure the page, lessons and a static site (ARGS="--soak 30" monitors memory for 30 minutes)
-	$(BIN)/orrery bench --only browser $(ARGS)
-	$(BIN)/orrery bench --only clicks $(ARGS)
-	$(BIN)/orrery bench --only lessons $(ARGS)
-	$(BIN)/orrery bench --only site $(ARGS)
+	$(BIN)/orrery bench browser $(ARGS)
+	$(BIN)/orrery bench clicks $(ARGS)
+	$(BIN)/orrery bench lessons $(ARGS)
+	$(BIN)/orrery bench site $(ARGS)
 
 bench-scheduler: $(VENV)/dev.stamp ## run kube-scheduler's own benchmark workloads (ARGS="--check" fails if they are slower than required)
 	$(BIN)/orrery bench scheduler $(ARGS)
@@ -200,14 +200,10 @@ new-venv:
 	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "This Python has no 'venv' module: on Debian or Ubuntu run 'sudo apt-get install python$(MINOR)-venv', then run make again." >&2; exit 1; }
 	@$(PYTHON) -m venv $(if $(wildcard $(VENV)/pyvenv.cfg),--clear) $(VENV) && [ -e $(PY) ] || { echo "$(VENV) could not be created: delete that folder, make sure that this disk supports symlinks, and run make again." >&2; exit 1; }
 
-# An environment that an earlier release has made has the same files under the distribution name "orrery".
-REMOVE_OLD_NAME = $(if $(wildcard $(VENV)/lib/*/site-packages/orrery-[0-9]*.dist-info),$(BIN)/pip uninstall --quiet --yes orrery)
-
 # The lock files list every package, so pip resolves nothing (--no-deps). Debian's pip would otherwise refuse a locked
 # package with extras as soon as a newer release of it exists.
 # Running needs the locked dependencies; the package itself is built in an isolated environment, which brings Node.
 $(VENV)/run.stamp: $(NEW_VENV) requirements/run.txt $(PACKAGE) $(FRONTEND)
-	@$(REMOVE_OLD_NAME)
 	@[ -e $(VENV)/dev.stamp ] || $(PIP) install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/run.txt
 	@[ -e $(VENV)/dev.stamp ] || { echo "Installing Orrery; building the browser bundle takes about half a minute the first time."; $(PIP) install --quiet --disable-pip-version-check --no-deps --editable .; }
 	@[ ! -e $(VENV)/dev.stamp ] || $(MAKE) --no-print-directory $(VENV)/dev.stamp
@@ -215,7 +211,6 @@ $(VENV)/run.stamp: $(NEW_VENV) requirements/run.txt $(PACKAGE) $(FRONTEND)
 
 # Developing has the build's requirements at hand (Node too), so that the build needs no environment of its own.
 $(VENV)/dev.stamp: $(NEW_VENV) requirements/dev.txt $(PACKAGE) $(FRONTEND)
-	@$(REMOVE_OLD_NAME)
 	@echo "Installing Orrery and its test dependencies; this takes about two minutes the first time."
 	$(PIP) install --quiet --disable-pip-version-check --no-compile --no-deps --require-hashes -r requirements/dev.txt
 	$(PIP) install --quiet --disable-pip-version-check --no-deps --no-build-isolation --editable .

@@ -10,6 +10,7 @@ from playwright.sync_api import Browser
 from waiting import until
 
 import classroom
+from orrery.teaching.scenes import SCENES
 
 pytestmark = pytest.mark.integration
 
@@ -114,8 +115,10 @@ def test_a_run_plays_from_its_file_and_can_be_inspected(stage: Stage, chromium: 
 def test_the_captions_of_a_scene_play_and_can_be_stepped(stage: Stage, chromium: Browser, tmp_path: Path) -> None:
     stage.open()
     branch = stage.server.post("/api/scene", {"id": "rest-api", "presented": True})[1]["id"]
-    stage.wait("it is played", lambda: stage.server.post(f"/api/scene/rehearse?branch={branch}", {})[1]["is_over"])
-    stage.expect(lambda: stage.part("scene").get_attribute("data-waits") == "true")
+    for number in range(SCENES["rest-api"].captions):
+        if number:
+            stage.server.post(f"/api/scene/next?branch={branch}", {})
+        stage.page.locator(f'[data-testid=scene][data-step="{number}"][data-waits=true]').wait_for()
     last = stage.at_rest(lambda: stage.text("scene-say"))
     stage.part("share").click()
     file = opened(chromium, save(stage, "share-page", tmp_path))

@@ -33,8 +33,9 @@ def test_the_lines_of_a_story_work(server: LiveServer, story: str) -> None:
         if of.startswith("pod:"):
             of = bash(f"kubectl -n shop get pods -l app={of[4:]} -o name").stdout.split()[0]
             of = of.replace("pod/", "object/pods/shop/")
-        status, line = server.post("/api/action/line", {"action": case.action, "of": of, "values": case.values})
-        assert status == 200, line
+        status, preview = server.post("/api/action/preview", {"action": case.action, "of": of, "values": case.values})
+        assert status == 200, preview
+        line = preview["line"]
         done = bash(line)
         assert done.returncode == 0, (line, done.stdout)
         if case.look:

@@ -3,7 +3,6 @@ the results."""
 
 import json
 from datetime import UTC, datetime
-from typing import Any
 
 from orrery.apiserver.verbs.options import _of_manager
 from orrery.images.addons.prometheus.evaluation import _AGGREGATIONS
@@ -18,13 +17,6 @@ from orrery.userland.tools.network.dig import reverse_name
 MOMENT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 
 
-def _raised(function: Any, *arguments: object) -> Any:
-    try:
-        function(*arguments)
-    except ValueError as error:
-        return error
-
-
 def results() -> dict[str, object]:
     return {
         "gzip": portable.gzipped(b"orrery").hex(),
@@ -36,9 +28,6 @@ def results() -> dict[str, object]:
         "mapped network": str(Cidr.cel_methods["masked"](Cidr("::ffff:1.2.3.4/120"))),
         "reverse name": reverse_name("::ffff:1.2.3.4")[:24],
         "padding": portable.strict_base64("AAAA=").hex(),
-        "comma in a list": str(portable.json_error(_raised(json.loads, "[1,\n ]"))),
-        "comma in an object": str(portable.json_error(_raised(json.loads, '{"a":1,}'))),
-        "empty list": portable.python_message(str(_raised(min, []))),
         "date": shown_time(int(MOMENT.timestamp()) * 10**9, "%-s %-d %k %P %^b"),
     }
 

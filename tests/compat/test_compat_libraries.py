@@ -33,9 +33,6 @@ EXPECTED = {
     "mapped network": "::ffff:102:300/120",
     "reverse name": "4.0.3.0.2.0.1.0.f.f.f.f.",
     "padding": "000000",
-    "comma in a list": "Expecting value: line 2 column 2 (char 5)",
-    "comma in an object": "Expecting property name enclosed in double quotes: line 1 column 8 (char 7)",
-    "empty list": "min() arg is an empty sequence",
     "date": "1772600767 4  5 am MAR",
 }
 SIMULATED = "kernel raft machinery etcd client apiserver scheduler controllers node addons cluster etcd_api terminal"

@@ -1,5 +1,6 @@
-"""Programs and plugins written for an earlier release can still import the names that they use."""
+"""docs/compatibility.md lists the commands and routes that exist, and the Python names that the guides use."""
 
+import ast
 import re
 from collections.abc import Iterator
 from importlib import import_module
@@ -11,10 +12,10 @@ import click
 import pytest
 
 from orrery.cli.application import application
-from orrery.kernel import TraceEvent, event
 from orrery.server.web.routes import ROUTES
 
-DOCS = (Path(__file__).parents[2] / "docs" / "compatibility.md").read_text()
+ROOT = Path(__file__).parents[2]
+DOCS = (ROOT / "docs" / "compatibility.md").read_text()
 
 
 def released(section: str) -> dict[str, list[str]]:
@@ -69,15 +70,11 @@ def test_new_arguments_come_after_the_released_ones() -> None:
     assert found == wanted
 
 
-def test_a_star_import_includes_every_released_name_of_the_kernel() -> None:
-    names: dict[str, object] = {}
-    exec("from orrery.kernel import *", names)
-    assert [name for name in released("Python")["orrery.kernel"] if name not in names] == []
-
-
-def test_an_event_type_without_a_name_uses_its_class_name() -> None:
-    @event
-    class LeaderCame(TraceEvent):
-        team: str
-
-    assert LeaderCame(team="a").line().startswith(b'{"type":"LeaderCame",') and LeaderCame(team="a").team == "a"
+def test_the_page_lists_every_name_that_a_guide_or_an_example_imports() -> None:
+    guides = [path for path in (ROOT / "docs").rglob("*.md") if path.parent.name != "contributing"]
+    programs = [code for path in guides for code in re.findall(r"```python\n(.*?)```", path.read_text(), re.DOTALL)]
+    programs += [path.read_text() for path in (ROOT / "examples").rglob("*.py")]
+    imports = [node for code in programs for node in ast.walk(ast.parse(code)) if isinstance(node, ast.ImportFrom)]
+    used = {(node.module, each.name) for node in imports for each in node.names if node.module.startswith("orrery")}
+    assert len(used) > 10
+    assert used <= {(module, name) for module, names in released("Python").items() for name in names}

@@ -14,6 +14,7 @@ from orrery.machinery.definitions import META
 from orrery.machinery.serving import discovery, openapi
 from orrery.machinery.wire import StatusCause, StatusError, status_success
 
+GROUP_VERSIONS = tuple(dict.fromkeys((each.group, each.version) for each in resources.SERVED))
 
 @pytest.mark.parametrize(
     ("resource", "path", "key"),
@@ -216,7 +217,7 @@ def test_the_server_version_matches_its_schemas() -> None:
 
 def test_every_group_version_has_an_openapi_document_with_a_content_hash_in_its_url() -> None:
     index = openapi.index()["paths"]
-    groups = (f"apis/{group}/{version}" if group else f"api/{version}" for group, version in resources.group_versions())
+    groups = (f"apis/{group}/{version}" if group else f"api/{version}" for group, version in GROUP_VERSIONS)
     assert list(index) == list(groups)
     for path, entry in index.items():
         address, _, digest = entry["serverRelativeURL"].partition("?hash=")
@@ -226,7 +227,7 @@ def test_every_group_version_has_an_openapi_document_with_a_content_hash_in_its_
     assert openapi.document_at("/openapi/v3/apis/batch/v2") is None
 
 
-@pytest.mark.parametrize("group_version", resources.group_versions(), ids=lambda gv: "/".join(gv))
+@pytest.mark.parametrize("group_version", GROUP_VERSIONS, ids=lambda gv: "/".join(gv))
 def test_write_operations_declare_their_kind_and_field_validation(group_version: tuple[str, str]) -> None:
     document = openapi.document(*group_version)
     for path, operations in document["paths"].items():
@@ -238,7 +239,7 @@ def test_write_operations_declare_their_kind_and_field_validation(group_version:
                 assert "fieldValidation" in [parameter["name"] for parameter in operation["parameters"]]
 
 
-@pytest.mark.parametrize("group_version", resources.group_versions(), ids=lambda gv: "/".join(gv))
+@pytest.mark.parametrize("group_version", GROUP_VERSIONS, ids=lambda gv: "/".join(gv))
 def test_every_reference_in_a_document_can_be_resolved(group_version: tuple[str, str]) -> None:
     document = openapi.document(*group_version)
     schemas = document["components"]["schemas"]

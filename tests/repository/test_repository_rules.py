@@ -84,10 +84,10 @@ def test_nothing_advises_to_install_the_projects_name() -> None:
     assert [path.name for path in texts if advice.search(path.read_text())] == []
 
 
-def test_a_site_finds_its_licence_under_the_distributions_name_and_its_earlier_one() -> None:
-    from orrery.site.build.licences import OWN_NAMES
+def test_a_site_finds_its_licence_under_the_distributions_name() -> None:
+    from orrery.site.build.licences import OWN_NAME
 
-    assert (PROJECT["project"]["name"], "orrery") == OWN_NAMES
+    assert PROJECT["project"]["name"] == OWN_NAME
 
 
 def test_the_minimum_versions_have_what_the_server_needs() -> None:

@@ -36,11 +36,10 @@ from orrery.server.web.routes import CHANGE, ROUTES, Need
 LEFT_OUT = {
     "it deletes runs": (
         "POST /api/run", "POST /api/runs", "POST /api/branch", "POST /api/access/leave",
-        "POST /api/lesson/rehearsal/end",
     ),
     "it starts a process for a branch": (
         "POST /api/fork", "POST /api/open", "POST /api/access/branch", "POST /api/scene", "POST /api/lesson",
-        "POST /api/lesson/copy", "POST /api/lesson/rehearsal", "POST /api/exercise", "POST /api/exercises/resume",
+        "POST /api/lesson/copy", "POST /api/exercise", "POST /api/exercises/resume",
         "POST /api/roster/show",
     ),
     "it starts a process that prepares lessons or exercises": (

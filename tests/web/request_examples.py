@@ -26,7 +26,7 @@ parts: [{title: Pods, minutes: 5, steps: [{exercise: run-this-pod}]}]
 """
 # The examples of these routes need a lesson, a scene or an exercise to be started, which takes many seconds.
 SLOW = [f"POST /api/{name}" for name in (
-    "lesson/vote", "scene/rehearse", "exercise/help", "exercise/step", "exercises/hand-in", "browser/task",
+    "lesson/vote", "exercise/help", "exercise/step", "exercises/hand-in", "browser/task",
     "browser/report", "browser/branch",
 )]
 
@@ -110,8 +110,6 @@ def examples_of(key: str, presenter: Member, student: Member) -> list[Example]:
             presenter.send("start", id=post("lessons", text=LESSON)["id"])
             question = presenter.arrive(0)["question"]
             return [sending(question=question["id"], round=question["round"], option=0)]
-        case "POST scene/rehearse":
-            return [asking(branch=post("lesson/rehearsal", id=post("lessons", text=LESSON)["id"], section=0))]
         case "GET lesson/script":
             return [asking(id="raft"), asking(id="etcd")]
         case "POST lessons":
@@ -181,7 +179,7 @@ def examples_of(key: str, presenter: Member, student: Member) -> list[Example]:
             return [sending(holder="tab", action=action, **span) for action in ("begin", "continue", "cancel")]
         case "GET actions":
             return [asking(of=[subject]) for subject in (*subjects(), "cluster", "zone/zone-a")]
-        case "POST action" | "POST action/line" | "POST action/preview":
+        case "POST action" | "POST action/preview":
             return [
                 sending(action=offer["id"], of=group["of"], values={
                     field["name"]: field["value"] for field in offer["form"] or ()

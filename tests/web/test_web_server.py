@@ -348,7 +348,7 @@ def test_a_port_in_use_and_an_invalid_file_give_one_sentence_each(server: LiveSe
     for arguments, sentence in (
         (("serve", "--port", str(server.port)), "is in use"),
         (("serve", "--port", "8", "--kube-port", "8"), "cannot share"),
-        (("run", "--for", "1s", "--seed", "minus"), "is not a seed"),
+        (("run", "--for", "1s", "--seed", "minus"), "is not a valid integer"),
         (("run", "--for", "1s", "--config", "/does/not/exist"), "cannot be read"),
         (("run", "--for", "never"), "is not a duration"),
         (("kubeconfig", "--port", "1"), "no Orrery server is responding"),

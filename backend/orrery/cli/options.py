@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from orrery.cli.values import Port, Seed
+from orrery.cli.values import PORT, SEED
 
 if TYPE_CHECKING:
     from orrery.cluster import ClusterConfig
@@ -22,7 +22,7 @@ MOST_PLACEMENTS = 20
 
 def seed_option[F](function: F) -> F:
     option: Any = click.option(
-        "--seed", type=Seed(), default=DEFAULT_SEED, show_default=True,
+        "--seed", type=SEED, metavar="N", default=DEFAULT_SEED, show_default=True,
         help="The random seed. The same seed always produces the same run.",
     )
     return option(function)  # type: ignore[no-any-return]
@@ -66,7 +66,7 @@ def server_option[F](function: F) -> F:
     """Where the running server is: the arguments `host` and `port`."""
     host: Any = click.option("--host", default="127.0.0.1", show_default=True, help="The host that serves the page.")
     port: Any = click.option(
-        "--port", type=Port(), default=PAGE_PORT, show_default=True, help="The port that serves the page."
+        "--port", type=PORT, metavar="PORT", default=PAGE_PORT, show_default=True, help="The port that serves the page."
     )
     return host(port(function))  # type: ignore[no-any-return]
 

@@ -12,6 +12,8 @@ from orrery.machinery.time import duration_setting
 MAX_SEED = 2**53 - 1  # the largest whole number that a browser holds exactly
 MAX_SPAN_NS = 2**53 - 1
 HOUR = 3600 * SECOND
+SEED = click.IntRange(0, MAX_SEED)
+PORT = click.IntRange(1, 65535)
 
 if TYPE_CHECKING:
     from orrery.server.web.access.public_url import PublicUrl
@@ -19,19 +21,6 @@ if TYPE_CHECKING:
     ParamType = click.ParamType[Any]  # it is generic for type checkers before it is at run time
 else:
     ParamType = click.ParamType
-
-
-class Seed(ParamType):
-    """A whole number from 0 to 2^53-1."""
-
-    name = "N"
-
-    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> int:
-        if isinstance(value, int):
-            return value
-        if not re.fullmatch(r"[0-9]+", value) or int(value) > MAX_SEED:
-            self.fail(f"'{value}' is not a seed: use a whole number from 0 to {MAX_SEED}, such as 42.", param, ctx)
-        return int(value)
 
 
 class SpanType(ParamType):
@@ -64,19 +53,6 @@ class ByteSize(ParamType):
         if match is None:
             self.fail(f"'{value}' is not a size: write it as 500Mi or 4Gi.", param, ctx)
         return int(match[1]) * self.units[match[2] or ""]
-
-
-class Port(ParamType):
-    """A TCP port."""
-
-    name = "PORT"
-
-    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> int:
-        if isinstance(value, int):
-            return value
-        if not re.fullmatch(r"[0-9]+", value) or not 1 <= int(value) <= 65535:
-            self.fail(f"'{value}' is not a port: use a whole number from 1 to 65535.", param, ctx)
-        return int(value)
 
 
 class HostName(ParamType):
@@ -116,11 +92,7 @@ class EtcdPorts(ParamType):
             return value
         if value.strip().lower() == "off":
             return ()
-        words = [word.strip() for word in value.split(",")]
-        ports = [int(word) if re.fullmatch(r"[0-9]{1,5}", word) else 0 for word in words]
-        if not all(1 <= port <= 65535 for port in ports):
-            self.fail(f"'{value}' is not 'off', a port from 1 to 65535, or a comma-separated list of ports.",
-                      param, ctx)
+        ports = [PORT.convert(word, param, ctx) for word in value.split(",")]
         if len(ports) == 1:
             ports = [port for port in range(ports[0], ports[0] + self.most) if port <= 65535]
         if len(set(ports)) < len(ports) or len(ports) > self.most:

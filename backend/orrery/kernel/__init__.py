@@ -69,9 +69,6 @@ from orrery.kernel.tasks import (
 from orrery.kernel.trace import NO_CAUSE, Cause, FlowStarted, LogLine, Trace, TraceEvent, encode, event
 from orrery.kernel.units import HOUR, MICROSECOND, MILLISECOND, MINUTE, NANOSECOND, SECOND
 
-# Names of earlier releases.
-FaultDesk, Said, said = FaultInjector, LocalizedText, localized
-
 __all__ = [
     "DEFAULT_EPOCH_S", "FAULTS", "HOUR", "MENDS", "MICROSECOND", "MILLISECOND", "MINUTE", "NANOSECOND", "NO_CAUSE",
     "SECOND",
@@ -87,5 +84,4 @@ __all__ = [
     "TraceEvent", "Unreachable", "encode", "error_message", "event", "fill", "in_korean", "localized", "relay",
     "localized_as", "sleep",
     "timeout",
-    "FaultDesk", "Said", "said",
 ]

@@ -14,7 +14,7 @@ import hashlib
 from collections.abc import Callable, Collection
 from enum import Enum
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, dataclass_transform, overload
+from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, dataclass_transform
 
 import orjson
 
@@ -35,16 +35,10 @@ class Cause(NamedTuple):
 NO_CAUSE = Cause(0, 0)
 
 
-@overload
-def event[E](name: str) -> Callable[[type[E]], type[E]]: ...
-@overload
-def event[E](name: type[E]) -> type[E]: ...
 @dataclass_transform(kw_only_default=True)
-def event[E](name: str | type[E]) -> Callable[[type[E]], type[E]] | type[E]:
+def event[E](name: str) -> Callable[[type[E]], type[E]]:
     """Make a class with annotated fields an event type: a slotted dataclass with keyword arguments. `name` is its name
-    in traces and must never change. Plugins and scripts may also write `@event` alone, for the name of the class."""
-    if not isinstance(name, str):
-        return event(name.__name__)(name)
+    in traces and must never change."""
 
     def make(cls: type[E]) -> type[E]:
         made: Any = dataclasses.dataclass(slots=True, kw_only=True)(cls)

@@ -11,8 +11,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from orrery.machinery.resource import Reader as Reader
-from orrery.machinery.resource import Resource
+from orrery.machinery.resource import Reader, Resource
 
 
 def path_reader(*steps: str, default: str = "") -> Reader:
@@ -81,11 +80,6 @@ class FieldSelector:
 
     def __str__(self) -> str:
         return ",".join(str(term) for term in self.terms)
-
-
-def supported_fields(resource: Resource) -> tuple[str, ...]:
-    """The fields that lists and watches of this kind can be selected by."""
-    return (*_METADATA, *resource.selectable_fields)
 
 
 def parse_field_selector(resource: Resource, text: str) -> FieldSelector:

@@ -1,13 +1,12 @@
 """Parts of Python's library whose results differ between its versions or between systems, with one result everywhere.
 
-A run uses these, so that its digest does not depend on where it is computed. Each gives the result of Python 3.11 on
-Linux. Time zones are in `expressions.cron`.
+A run uses these, so that its digest does not depend on where it is computed.
+Time zones are in `expressions.cron`.
 """
 
 from __future__ import annotations
 
 import base64
-import json
 import re
 import zlib
 from bisect import bisect_right
@@ -25,13 +24,6 @@ _RENAMED_STATUSES = {
     413: "Request Entity Too Large", 414: "Request-URI Too Long", 416: "Requested Range Not Satisfiable",
     422: "Unprocessable Entity",
 }
-_REWORDED_ERRORS = (
-    (r"^(min|max)\(\) iterable argument is empty$", r"\1() arg is an empty sequence"),
-    (r"^float modulo by zero$", "float modulo"),
-    (r"^(int|str) expected at most (\d) arguments, got (\d+)$", r"\1() takes at most \2 arguments (\3 given)"),
-    (r"^Expected one or more names after 'import'$", "invalid syntax"),
-    (r"^f-string: valid expression required before '}'$", "f-string: empty expression not allowed"),
-)
 
 
 def gzipped(data: bytes) -> bytes:
@@ -83,22 +75,6 @@ def strict_base64(text: str, altchars: bytes | None = None) -> bytes:
     """Raises ValueError if the text has anything but base64. Padding after a complete group is ignored."""
     bare = text.rstrip("=")
     return base64.b64decode(bare if bare and len(bare) % 4 == 0 else text, altchars, validate=True)
-
-
-def json_error(error: json.JSONDecodeError) -> json.JSONDecodeError:
-    """An error of the module `json`, which has new words and a new place for a comma before a closing bracket."""
-    if not error.msg.startswith("Illegal trailing comma"):
-        return error
-    expected = "value" if error.msg.endswith("array") else "property name enclosed in double quotes"
-    rest = error.doc[error.pos + 1:].lstrip(" \t\n\r")
-    return json.JSONDecodeError(f"Expecting {expected}", error.doc, len(error.doc) - len(rest))
-
-
-def python_message(text: str) -> str:
-    """The message of one of Python's own errors."""
-    for new, old in _REWORDED_ERRORS:
-        text = re.sub(new, old, text)
-    return text
 
 
 _COMPOSED = {

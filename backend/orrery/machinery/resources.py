@@ -140,11 +140,6 @@ def by_name(name: str) -> Resource | None:
     return None
 
 
-def group_versions() -> tuple[tuple[str, str], ...]:
-    """Every (group, version) that is served, in the table's order; the core group is ``""``."""
-    return tuple(dict.fromkeys((r.group, r.version) for r in SERVED))
-
-
 __all__ = [
     "APISERVICES",
     "BINDINGS",
@@ -226,6 +221,5 @@ __all__ = [
     "Subresource",
     "by_kind",
     "by_name",
-    "group_versions",
     "lookup",
 ]

@@ -56,7 +56,7 @@ class OfferGroup(Model):
 
 
 class ActionRequest(Model):
-    """POST /api/action runs it; POST /api/action/line and /api/action/preview only describe it."""
+    """POST /api/action runs it; POST /api/action/preview only describes it."""
 
     action: str = Field(max_length=100)
     of: str = Field(max_length=700)

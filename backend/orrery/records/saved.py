@@ -74,17 +74,3 @@ class LessonScript(Model):
     sections: tuple[ScriptSection, ...]     # those of detours, options and rows come after the main line's
     detours: tuple[tuple[DetourView, ...], ...]     # of each part
     links: tuple[tuple[ScriptLink, ...], ...]       # of each part, by the step's number in a link
-
-
-class RehearsalRequest(Model):
-    """POST /api/lesson/rehearsal: prepares a section of a script in a branch, which is the reply. POST
-    /api/lesson/rehearsal/end?branch= deletes it."""
-    id: str = Field(max_length=100)
-    section: int = Field(ge=0)
-
-
-class Rehearsal(Model):
-    """POST /api/scene/rehearse: how far the section has been played."""
-    is_over: bool
-    problem: Words | None
-    results: dict[str, tuple[bool, ...]]

@@ -17,8 +17,6 @@ from orrery.runner.refusals import HttpReply
 from orrery.runner.routes import Routes
 from orrery.runner.sharing.redaction import without_secrets
 from orrery.runner.terminals import open_terminal
-from orrery.teaching.lessons.outline import Section
-from orrery.teaching.lessons.playing import scene_of
 from orrery.teaching.scenes import SCENES, ScenePlayer, is_free
 
 
@@ -30,7 +28,6 @@ def operations_of(run: LiveRun) -> Mapping[str, Operation]:
         "viewers": lambda call: _count_viewers(run, call),
         "branches": lambda call: _announce(run, call),
         "scene": lambda call: _play_scene(run, call),
-        "section": lambda call: _prepare_section(run, call),
         "is-free": lambda call: _tell_whether_free(run, call),
         "kubernetes": kubernetes.serve,
         "kubernetes-stream": lambda call: _in_time(kubernetes_stream, run, call),
@@ -107,13 +104,6 @@ def _play_scene(run: LiveRun, call: OpenCall) -> None:
     run.audience.note_action()
     scene = SCENES[call.arguments["id"]]
     _play(run, call, ScenePlayer(scene, run, run.clock.now_s, presented=call.arguments["presented"]))
-
-
-def _prepare_section(run: LiveRun, call: OpenCall) -> None:
-    """Plays a section of a lesson up to its first caption."""
-    section = Section.model_validate_json(call.arguments["section"])
-    run.pace.mode, run.pace.factor = "cinematic", 1.0
-    _play(run, call, ScenePlayer(scene_of(section), run, run.clock.now_s, presented=True, held_at=section.first))
 
 
 def _play(run: LiveRun, call: OpenCall, player: ScenePlayer) -> None:

@@ -11,7 +11,6 @@ from enum import Flag, auto
 from typing import Any
 
 from orrery.machinery.objects import Document
-from orrery.machinery.objects import Object as Object
 
 NODE = "Node"
 ASSIGNED_POD = "AssignedPod"

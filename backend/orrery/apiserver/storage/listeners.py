@@ -8,8 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from orrery.machinery.fields import FieldTerm, Reader
+from orrery.machinery.fields import FieldTerm
 from orrery.machinery.objects import Document
+from orrery.machinery.resource import Reader
 
 
 class KindListeners[T]:

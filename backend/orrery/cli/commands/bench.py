@@ -21,7 +21,6 @@ QUICK_SCALE = 0.1  # of the scheduler's workloads and of the reads and hours for
     "--repetitions", type=click.IntRange(1, 99), default=5, show_default=True,
     help="How many times to measure each side. The median is reported.",
 )
-@click.option("--only", type=click.Choice(PARTS), help="Measure only this part (the same as passing PART).")
 @click.option(
     "--soak", type=click.FloatRange(0, 24 * 60), default=0.5, show_default=True, metavar="MINUTES",
     help="How long to monitor the page's memory; 30 gives a reliable figure, 0 skips it.",
@@ -41,8 +40,7 @@ QUICK_SCALE = 0.1  # of the scheduler's workloads and of the reads and hours for
     help="Exit with code 1 if the scheduler is too slow or needs too much memory.",
 )
 def command(
-    part: str | None, repetitions: int, only: str | None, soak: float, workloads: tuple[str, ...], scale: float | None,
-    check: bool,
+    part: str | None, repetitions: int, soak: float, workloads: tuple[str, ...], scale: float | None, check: bool
 ) -> None:
     """Run side-by-side benchmarks on this machine.
 
@@ -73,11 +71,10 @@ def command(
     Both sides are measured in turn, and the median is reported. Compare the ratios, because absolute figures depend on
     the machine and its load. The command takes about two minutes without the browser.
     """
-    only = part or only
-    if check and only not in (None, "scheduler"):
-        raise click.UsageError(f"--check applies to the scheduler, but only {only} is being measured.")
+    if check and part not in (None, "scheduler"):
+        raise click.UsageError(f"--check applies to the scheduler, but only {part} is being measured.")
     missed: list[str] = []
-    if only is None:
+    if part is None:
         scale = scale or QUICK_SCALE
     with Progress() as progress:
         parts: dict[str, Callable[[], Iterable[str]]] = {
@@ -97,7 +94,7 @@ def command(
             "site": lambda: _in_chromium("Site", lambda browser: _site(browser, min(repetitions, 3), progress)),
             "class": lambda: _in_chromium("A large class", lambda browser: _large_class(browser, progress)),
         }
-        for name in PARTS[:-1] if only is None else [only]:
+        for name in PARTS[:-1] if part is None else [part]:
             for text in parts[name]():
                 click.echo(text)
     if check and missed:

@@ -9,7 +9,7 @@ import click
 from orrery.cli import campaign
 from orrery.cli.options import PAGE_PORT, ray_option
 from orrery.cli.progress import Progress
-from orrery.cli.values import Seed
+from orrery.cli.values import SEED
 from orrery.runner.cores import usable_cores
 from orrery.simtest.outcome import MinimalFailure, SeedOutcome
 
@@ -27,7 +27,7 @@ INTERRUPTED = 130
 @click.option("--profile", type=click.Choice(list(campaign.PROFILES)), default="raft", show_default=True,
               help="What to test.")
 @click.option("--seeds", type=click.IntRange(1, 10_000_000), default=200, show_default=True, help="The number of runs.")
-@click.option("--first", type=Seed(), default=0, show_default=True, help="The first seed.")
+@click.option("--first", type=SEED, metavar="N", default=0, show_default=True, help="The first seed.")
 @click.option("--members", type=click.IntRange(1, 7), default=3, show_default=True,
               help="The number of Raft members, etcd members, API servers or control plane nodes.")
 @click.option("--mutants", is_flag=True, help="Check the tests themselves by planting bugs that they must find.")

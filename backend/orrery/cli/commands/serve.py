@@ -26,7 +26,7 @@ from orrery.cli.options import (
 from orrery.cli.server_ports import check_ports
 from orrery.cli.server_process import exit_now, exit_soon, run_server
 from orrery.cli.start_message import own_page, tell_addresses, tell_presenter
-from orrery.cli.values import ByteSize, EtcdPorts, HostName, PageUrl, Port
+from orrery.cli.values import PORT, ByteSize, EtcdPorts, HostName, PageUrl
 from orrery.server.branches.first_process import begin as first_process_of_runs
 from orrery.system.browsers import open_in_browser
 from orrery.system.features import require_unix
@@ -67,8 +67,8 @@ FILE_DESCRIPTORS = 16_384  # the usual 1,024 are too few for a class with its pa
 @lessons_option
 @click.option("--host", help="The address to listen on. Use 0.0.0.0 to let other machines connect.  [default: "
               "127.0.0.1; 0.0.0.0 with --class]")
-@click.option("--port", type=Port(), default=PAGE_PORT, show_default=True, help="The port for the page.")
-@click.option("--kube-port", type=Port(), default=6443, show_default=True,
+@click.option("--port", type=PORT, metavar="PORT", default=PAGE_PORT, show_default=True, help="The port for the page.")
+@click.option("--kube-port", type=PORT, metavar="PORT", default=6443, show_default=True,
               help="The port for the Kubernetes API (https).")
 @click.option(
     "--etcd-ports",

@@ -12,9 +12,9 @@ from typing import Any
 from orrery.machinery.custom import columns, paths
 from orrery.machinery.custom.kind import CustomKind, accepted_names
 from orrery.machinery.custom.strategy import CustomStrategy
-from orrery.machinery.fields import Reader, path_reader
+from orrery.machinery.fields import path_reader
 from orrery.machinery.objects import Object
-from orrery.machinery.resource import SCALE, Resource, status_of
+from orrery.machinery.resource import SCALE, Reader, Resource, status_of
 
 
 def kinds_of(crd: Object) -> tuple[Resource, ...]:

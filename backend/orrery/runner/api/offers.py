@@ -41,13 +41,6 @@ def actions(
     return [each.model_copy(update={"running": live_run.clicks.running_on(each.of)}) for each in groups]
 
 
-@routes.post("/action/line")
-def line(request: ActionRequest, live_run: LiveRun, at_ns: Instant = None) -> str:
-    """Returns the command line that an action would run, without running it."""
-    action, subject = find_action(_view(live_run, at_ns), request.action, request.of)
-    return action.line(subject, action.read(subject, request.values))
-
-
 @routes.post("/action/preview")
 def preview(request: ActionRequest, live_run: LiveRun, at_ns: Instant = None) -> ActionPreview:
     """Returns the command line that an action would run, with remarks about values that are easily misread."""

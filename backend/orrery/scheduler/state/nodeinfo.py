@@ -11,7 +11,6 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from orrery.machinery.objects import Document
-from orrery.machinery.objects import Object as Object
 from orrery.scheduler.pod_requirements.requests import Amounts, amounts
 from orrery.scheduler.state.default_selectors import DefaultSelectors
 from orrery.scheduler.state.load import UNLOADED, Load

@@ -43,7 +43,6 @@ from orrery.server.web.api import (
     general,
     prometheus,
     recording,
-    rehearsals,
     runs,
     scenes,
     schema,
@@ -146,7 +145,6 @@ def create_api(
     exercises.add(api, manager, exercise_service, exam_service, people)
     browsers.add(api, manager, in_browsers or BrowserAttempts(manager, exercise_service), people)
     prepared.add(api, manager, lessons)
-    rehearsals.add(api, manager, lessons)
     catalogue.add(api)
     checks.add(api, manager.run_bytes)
     for area in (branches, general, prometheus, recording, runs, scenes, schema, sharing):

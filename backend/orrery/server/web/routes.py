@@ -88,8 +88,7 @@ ROUTES: Mapping[str, RouteRule] = {
     "POST /api/lessons": RouteRule(Need.PRESENT, CLASS, EXAM, 4 * MIB),
     "POST /api/lesson/prepare": RouteRule(Need.PRESENT, CLASS, EXAM, is_logged=False),
     "POST /api/lesson/copy": RouteRule(Need.PRESENT, CLASS, EXAM, 4 * MIB, is_logged=False),
-    **_all(Need.PRESENT, CLASS, EXAM, "POST", "/api/lesson/boot /api/lesson/rehearsal /api/lesson/rehearsal/end"),
-    "POST /api/scene/rehearse": RouteRule(Need.PRESENT, CLOCK, EXAM),
+    "POST /api/lesson/boot": RouteRule(Need.PRESENT, CLASS, EXAM),
     "POST /api/record": RouteRule(Need.ACT, CLOCK, WHY),  # the lesson begins with an exercise's setup
     # Exercises: they concern only the attempts of the person who asks
     "GET /api/exercises": RouteRule(Need.LOOK, CLASS, OPEN),
@@ -126,7 +125,6 @@ ROUTES: Mapping[str, RouteRule] = {
     "POST /api/answers": RouteRule(Need.LOOK, READ, PICTURES | WHY, is_logged=False),  # they answer for other routes
     "POST /api/details": RouteRule(Need.LOOK, READ, PICTURES | WHY, is_logged=False),
     "GET /api/action/{number}": RouteRule(Need.ACT, READ, PICTURES, is_logged=False),
-    "POST /api/action/line": RouteRule(Need.LOOK, READ, PICTURES, is_logged=False),
     "POST /api/action/preview": RouteRule(Need.LOOK, READ, PICTURES, is_logged=False),
     **_all(Need.LOOK, READ, WHOLE_RUN, "GET", "/api/run /api/run/file /api/run/outcome"),
     # Actions in a run; an exercise also refuses the shortcuts that it does not allow

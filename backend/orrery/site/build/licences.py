@@ -9,7 +9,7 @@ from pathlib import Path
 from orrery.site.build.parts import SiteParts
 
 OF_THE_PAGE = "build/licences.md"  # in the static folder; the bundler writes it
-OWN_NAMES = ("orrery-k8s", "orrery")  # an environment that an earlier release has made has the second
+OWN_NAME = "orrery-k8s"
 NAMES = ("licen", "copying", "notice", "authors")
 OF_KUBERNETES = (
     "## Kubernetes\n\nThe schemas of its API and their descriptions are Copyright The Kubernetes Authors, under the "
@@ -22,8 +22,8 @@ OF_THE_WORKER = (  # the bundler lists only the page's libraries
 
 def licences(parts: SiteParts, static: Path) -> str:
     wheels = sorted(distributions(path=[str(parts.wheels)]), key=lambda each: each.name)
-    own = next(found for name in OWN_NAMES for found in distributions(name=name))
-    sections = [*map(_of_distribution, (own, distribution("pyyaml"), *wheels)), _of_pyodide(parts)]
+    installed = map(distribution, (OWN_NAME, "pyyaml"))
+    sections = [*map(_of_distribution, (*installed, *wheels)), _of_pyodide(parts)]
     sections += [OF_KUBERNETES, OF_THE_WORKER]
     return "\n\n".join((*sections, (static / OF_THE_PAGE).read_text(encoding="utf-8")))
 

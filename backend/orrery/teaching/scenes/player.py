@@ -103,10 +103,6 @@ class ScenePlayer:
         self._hurries = self.state == "playing" and not self._waits_for_presenter
         self._read_s = 0.0
 
-    def redraw_sooner(self, wall_s: float) -> None:
-        """For a recording that is made faster than it will be watched."""
-        self._redraw_s -= wall_s
-
     def interrupt(self) -> None:
         """A person is about to change the cluster. A presented scene stays at its step, and time passes."""
         if self._presented and self.state == "playing" and self.caption is not None:

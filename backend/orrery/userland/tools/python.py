@@ -11,7 +11,7 @@ from collections.abc import Awaitable, Callable, Collection, Mapping
 from typing import Any
 
 from orrery.kernel import SECOND
-from orrery.machinery.portable import float_sum, python_message
+from orrery.machinery.portable import float_sum
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.flow import Break
 from orrery.userland.shell.inputs import LineInput
@@ -76,7 +76,7 @@ async def run_python(shell: Shell, code: str, arguments: list[str], io: Io) -> i
             tree = ast.parse(code[:MAX_LENGTH])
     except (SyntaxError, ValueError, RecursionError, MemoryError) as error:
         line = getattr(error, "lineno", None) or 1
-        message = python_message(getattr(error, "msg", "invalid syntax"))
+        message = getattr(error, "msg", "invalid syntax")
         io.err(_escaped(f'  File "<string>", line {line}\nSyntaxError: {message}\n'))
         return 1
     _check(tree)
@@ -87,7 +87,7 @@ async def run_python(shell: Shell, code: str, arguments: list[str], io: Io) -> i
         return end.code
     except _ERRORS as error:
         io.err(f'Traceback (most recent call last):\n  File "<string>", line {program.line}, in <module>\n')
-        io.err(_escaped(f"{type(error).__name__}: {python_message(str(error))}\n"))
+        io.err(_escaped(f"{type(error).__name__}: {error}\n"))
         return 1
     finally:
         shell.other_size = other_size

@@ -6,7 +6,6 @@ import json
 from typing import Any
 
 from orrery.machinery.encoding.byte_text import text_of
-from orrery.machinery.portable import json_error
 from orrery.userland.options import UsageError
 from orrery.userland.system.memory import check_size
 from orrery.userland.tools.text.jq.evaluation import JqEvaluation
@@ -58,8 +57,8 @@ async def jq(job: TextJob) -> None:
         job.warn(f"jq: error: {error}\njq: 1 compile error\n")
         code = 3
     except json.JSONDecodeError as error:
-        found, code = json_error(error), 5
-        job.warn(f"jq: parse error: {found.msg} at line {found.lineno}, column {found.colno}\n")
+        job.warn(f"jq: parse error: {error.msg} at line {error.lineno}, column {error.colno}\n")
+        code = 5
     except (JqTooMuch, RecursionError):
         job.warn("jq: error: this is too much work for the simulation\n")
         code = 5
