@@ -50,6 +50,7 @@ check: check-python check-frontend ## check formatting, lint, translations, laye
 
 check-python: $(VENV)/dev.stamp
 	$(BIN)/ruff check .
+	$(BIN)/ruff format --check --quiet .
 	$(TRANSLATIONS) check
 	$(BIN)/lint-imports --no-cache
 	$(BIN)/mypy
@@ -79,6 +80,7 @@ test-browser: browser kubectl ## test the page in a real Chromium (ARGS=--screen
 
 fix: setup ## fix what ruff and Prettier can fix
 	$(BIN)/ruff check --fix .
+	$(BIN)/ruff format .
 	$(NPM) run format
 
 translations: $(VENV)/dev.stamp ## add the new sentences of the backend to the Korean catalogue, and remove the unused ones

@@ -5,8 +5,8 @@ from pathlib import Path
 
 from waiting import skip_time
 
-from orrery.runner.protocol import RunSettings
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.process.protocol import RunSettings
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.announcer import LATER_S, Announcer
 from orrery.server.branches.branch import MAIN, Branch, BranchOrigin
 from orrery.server.branches.run_process import ProcessLink

@@ -12,7 +12,7 @@ from waiting import HANG_S, until_async
 
 from orrery.cluster import parse
 from orrery.kernel import SECOND
-from orrery.runner.checkpoints import Checkpoint
+from orrery.runner.process.checkpoints import Checkpoint
 from orrery.server.branches.branch import Branch, BranchOrigin
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.branches.run_store import RunStore
@@ -83,7 +83,7 @@ def test_a_branch_keeps_its_past_when_a_new_main_run_begins(tmp_path: Path) -> N
 
 
 def test_a_checkpoint_that_does_not_answer_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("orrery.runner.checkpoints.ANSWER_S", 0.01)
+    monkeypatch.setattr("orrery.runner.process.checkpoints.ANSWER_S", 0.01)
     ours, theirs = socket.socketpair()
     with ours, theirs, subprocess.Popen(["sleep", "60"]) as process:
         assert not Checkpoint(0, 0.0, process.pid, ours).resume("key")

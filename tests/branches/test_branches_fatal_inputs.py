@@ -13,8 +13,8 @@ from orrery.cluster import parse
 from orrery.kernel import SECOND, Input
 from orrery.records.texts import words
 from orrery.run.documents import new_run
-from orrery.runner.journal import Journal
-from orrery.runner.run_folder import Position, RunFolder
+from orrery.runner.storage.journal import Journal
+from orrery.runner.storage.run_folder import Position, RunFolder
 from orrery.server.branches.branch import MAIN, Branch
 from orrery.server.branches.connection import RunCallFailed
 from orrery.server.branches.fatal_inputs import Crash, Trial, inputs_to_keep

@@ -12,7 +12,7 @@ import pytest
 from waiting import until_async
 
 from orrery.cluster import parse
-from orrery.runner.recording_files import chapters_in
+from orrery.runner.storage.recording_files import chapters_in
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.branches.run_store import RunStore
 

@@ -12,7 +12,7 @@ from waiting import until_async
 
 from orrery.cluster import parse
 from orrery.run.documents import new_run
-from orrery.runner.checkpoints import SIZE
+from orrery.runner.process.checkpoints import SIZE
 from orrery.server.branches import memory
 from orrery.server.branches.branch import MAIN, Branch, BranchOrigin
 from orrery.server.branches.feed import Feed

@@ -14,7 +14,7 @@ import pytest
 from waiting import HANG_S, until_async
 
 from orrery.cluster import load
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches import watchdog
 from orrery.server.branches.branch import Branch, BranchOrigin
 from orrery.server.branches.connection import RunLost

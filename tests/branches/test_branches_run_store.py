@@ -7,7 +7,7 @@ import pytest
 
 from orrery.cluster import default_config
 from orrery.run.documents import new_run
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.run_store import RunStore, StoreError
 from orrery.server.branches.server_state import BranchState, ServerState
 

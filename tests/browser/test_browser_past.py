@@ -11,7 +11,7 @@ from browser_stage import Stage
 from playwright.sync_api import WebSocketRoute
 
 from orrery.bench.server_processes import ServerProcesses
-from orrery.runner.checkpoints import NEEDED_S
+from orrery.runner.process.checkpoints import NEEDED_S
 
 pytestmark = pytest.mark.integration
 

@@ -10,7 +10,7 @@ from waiting import until
 
 from orrery.kernel import SECOND
 from orrery.records.chapters import StepRequest
-from orrery.runner.side_replay import SideReplay
+from orrery.runner.process.side_replay import SideReplay
 from orrery.teaching.chapters import placeholders
 from orrery.teaching.chapters.library import built_in_chapters
 from orrery.teaching.exercises.chapter_damage import damage_of

@@ -58,7 +58,7 @@ def test_an_error_of_our_own_is_one_sentence(monkeypatch):
 def test_a_check_of_a_server_has_a_limit_of_memory():
     file = {"name": "a.json", "text": f"[{'[],' * 4_000_000}[]]", "is_found": False}
     request = json.dumps({"name": "app", "files": [file]})
-    command = [sys.executable, "-m", "orrery.runner.check_process", str(200 << 20)]
+    command = [sys.executable, "-m", "orrery.runner.process.check_process", str(200 << 20)]
     done = subprocess.run(command, input=request, capture_output=True, text=True, check=False)
     assert "needs more memory" in done.stdout and done.stderr == ""
 

@@ -12,7 +12,7 @@ from orrery.check.settled_cluster import settle_first_placement
 from orrery.kernel import SECOND, FlowStarted
 from orrery.machinery.objects import pod_is_ready, uid_of
 from orrery.machinery.resources import NODES, PODS
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.live_run import LiveRun
 
 pytestmark = pytest.mark.integration
 

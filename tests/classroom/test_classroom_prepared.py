@@ -14,8 +14,8 @@ from waiting import HANG_S
 from orrery.cli.application import run as orrery
 from orrery.records.prepared import PreparedStep
 from orrery.run import release
+from orrery.runner.lessons.section_recorder import SUMMARY, SectionSummary, record_section
 from orrery.runner.refusals import Refusal
-from orrery.runner.section_recorder import SUMMARY, SectionSummary, record_section
 from orrery.server.classroom.preparing import Preparer
 from orrery.server.classroom.section_cache import SectionCache, key_of
 from orrery.teaching.lessons.outline import Outline

@@ -7,7 +7,7 @@ import pytest
 from orrery.bench import etcd_real, etcd_speed
 from orrery.bench.etcd_speed import BASELINE, FIGURES, raft_tests_beside_target
 from orrery.bench.measure import read_baseline
-from orrery.simtest.mutants import MUTANTS
+from orrery.chaos.mutants import MUTANTS
 
 pytestmark = pytest.mark.integration
 

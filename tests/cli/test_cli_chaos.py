@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
+from orrery.chaos.mutants import MUTANTS
+from orrery.chaos.raft.invariants import GroupInvariants
 from orrery.cli.application import run
 from orrery.run.documents import read_run
-from orrery.runner.live_run import LiveRun
-from orrery.simtest.mutants import MUTANTS
-from orrery.simtest.raft.invariants import GroupInvariants
+from orrery.runner.process.live_run import LiveRun
 
 
 def test_the_summary_reports_speed_injected_faults_and_no_violation(capsys: pytest.CaptureFixture[str]) -> None:
@@ -65,6 +67,12 @@ def test_the_link_of_a_failure_opens_a_run_that_shows_the_bug(
         for _ in live_run.replay(document.taken(), document.until_ns, document.until_steps, sending=False):
             pass
         assert live_run.kernel.trace.digest() == document.digest
+
+
+@pytest.mark.parametrize("jobs", ["1", "2"])
+def test_a_search_ends_when_its_time_is_up(capsys: pytest.CaptureFixture[str], jobs: str) -> None:
+    assert run(["chaos", "--minutes", "0.00001", "--jobs", jobs]) == 0
+    assert re.match(r"raft: [1-9] seeds, 3 members: ", capsys.readouterr().out)
 
 
 def test_an_unknown_profile_is_named_in_the_error() -> None:

@@ -14,7 +14,7 @@ from live_server import AS_USERS_DO, ROOT, SMALL_CLUSTER, LiveServer
 from waiting import HANG_S
 
 from orrery.cli.players import worker_pool
-from orrery.runner.collector import YOUNG
+from orrery.runner.process.collector import YOUNG
 
 MODULES = ("random", "socket", "warnings", "json", "click")
 SERVICE = "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: 80}], selector: {app: web}}\n"

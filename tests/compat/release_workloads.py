@@ -91,7 +91,8 @@ def scheduling() -> Pieces:
 
 
 if __name__ == "__main__":
-    importlib.import_module("orrery.cli.collector" if IS_FIRST_RELEASE else "orrery.runner.collector").collect_rarely()
+    collector = "orrery.cli.collector" if IS_FIRST_RELEASE else "orrery.runner.process.collector"
+    importlib.import_module(collector).collect_rarely()
     pieces = globals()[sys.argv[1]]()
     for _ in sys.stdin:
         title, speed = next(pieces)

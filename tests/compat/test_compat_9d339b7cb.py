@@ -19,8 +19,8 @@ from orrery.cluster.load import load
 from orrery.kernel import SECOND
 from orrery.run.documents import read_run
 from orrery.run.simulation import Simulation
-from orrery.runner.checksums import checked, has_checksum, with_checksum
-from orrery.runner.recording_files import last_state
+from orrery.runner.storage.checksums import checked, has_checksum, with_checksum
+from orrery.runner.storage.recording_files import last_state
 from orrery.teaching.lessons.reading import load as load_lesson
 
 pytestmark = pytest.mark.integration

@@ -8,7 +8,7 @@ import json
 import shutil
 from pathlib import Path
 
-from orrery.runner.recording_files import last_state
+from orrery.runner.storage.recording_files import last_state
 from orrery.server.branches.feed import RecordedFeed
 from orrery.server.branches.run_store import RunStore
 

@@ -18,8 +18,8 @@ from orrery.machinery.resources import PODS
 from orrery.run.documents import ReplayResult, difference, document_of, read_run, to_text
 from orrery.run.placements import RunPlacements
 from orrery.run.simulation import Simulation
-from orrery.runner.live_run import boot
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.process.live_run import boot
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.scheduler import engine_choice
 from orrery.scheduler.restoring import family_of
 

@@ -16,8 +16,8 @@ from orrery.cli.commands import replay
 from orrery.cluster import default_config
 from orrery.kernel import DEFAULT_EPOCH_S, Input, Kernel, Network
 from orrery.run.documents import ReplayResult, RunDocument, difference, document_of, read_run, to_text
-from orrery.runner.live_run import LiveRun, boot
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.process.live_run import LiveRun, boot
+from orrery.runner.storage.run_folder import RunFolder
 
 pytestmark = pytest.mark.integration
 

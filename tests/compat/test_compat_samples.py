@@ -16,9 +16,9 @@ from waiting import until
 from orrery.cluster import default_config
 from orrery.run.documents import RunDocument, read_run
 from orrery.runner.api import ROUTES
-from orrery.runner.live_run import LiveRun
-from orrery.runner.recording_files import chapters_in, last_state
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import HttpReply
+from orrery.runner.storage.recording_files import chapters_in, last_state
 from orrery.server.branches.run_store import RunStore
 
 pytestmark = pytest.mark.integration

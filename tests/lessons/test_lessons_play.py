@@ -2,15 +2,14 @@
 
 import pickle
 from functools import cache
-from itertools import product
 from pathlib import Path
 
 import pytest
 from apart import apart
 from click.testing import CliRunner
 from korean_terms import OTHER_WORDS
-from samples import one_in
 
+from orrery.chaos.scenes.profile import USUAL_SEED
 from orrery.cli.commands.lesson import command
 from orrery.cluster import default_config
 from orrery.records.scenes import SceneProgress
@@ -41,18 +40,15 @@ def answers_of(name: str) -> dict[str, AnsweredQuestion]:
     }
 
 
-def sample_of(lesson: str) -> list[object]:
-    return one_in(17, product((7, 1), [key for key, (name, _) in TRIALS.items() if name == lesson]), is_row=True)
-
-
 @cache
 def booted(seed: int) -> Simulation:
     return Simulation(seed, default_config())
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize(("seed", "key"), [case for name in LESSONS for case in sample_of(name)])
-def test_a_section_or_branch_plays_and_gives_one_answer(key: str, seed: int) -> None:
+@pytest.mark.parametrize("key", TRIALS)
+def test_a_section_or_branch_plays_and_gives_one_answer(key: str) -> None:
+    seed = USUAL_SEED
     (name, trial), usual = TRIALS[key], booted(seed)
 
     def play() -> None:

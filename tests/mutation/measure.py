@@ -24,7 +24,7 @@ from planting import Report, in_a_fork, limit_cpu, loaded_functions, replace_cod
 from random_mutants import RandomMutant, draw
 from reach import Chooser, KnownTest, Probes, learn, run_test
 
-from orrery.runner.cores import usable_cores
+from orrery.runner.process.cores import usable_cores
 
 SAME_BEHAVIOUR = Path(__file__).with_name("same_behaviour.toml")
 PYTEST = ("-qq", "--assert=plain", "--tb=no", "-s", "-o", "faulthandler_timeout=0", "-m", "")  # of all tiers
@@ -77,7 +77,7 @@ class Trial:
             self.report(f"orrery chaos --profile {profile} --first {seed}")
             limit_cpu(SEED_LIMIT_S)
             try:
-                if importlib.import_module(f"orrery.simtest.{profile}.profile").run(seed).broken:
+                if importlib.import_module(f"orrery.chaos.{profile}.profile").run(seed).broken:
                     return
             except Exception:
                 return
@@ -95,7 +95,7 @@ class Measurement:
         if session.testsfailed:
             return True
         for profile, _ in self.group.chaos.values():
-            importlib.import_module(f"orrery.simtest.{profile}.profile")
+            importlib.import_module(f"orrery.chaos.{profile}.profile")
         self.session, self.functions = session, loaded_functions()
         files = [list(items) for _, items in groupby(session.items, lambda item: item.path)]
         learnt = each_in_parallel(lambda items: learn(items, self.probes), files, self.options.jobs)

@@ -250,7 +250,7 @@ TARGETS = {
         lambda: found(r'"([-+.\d][\w.+-]*)"', "tests/machinery/test_machinery_quantity.py"), amount, (ValueError,)
     ),
     "yaml": Target(
-        lambda: [*found(r"(?s)(.+)", "backend/orrery/boundary_values/samples/*.yaml"), "a: [0x1_f, 0b1, 0o7, 1_0.5e3]"],
+        lambda: [*found(r"(?s)(.+)", "backend/orrery/chaos/values/samples/*.yaml"), "a: [0x1_f, 0b1, 0o7, 1_0.5e3]"],
         lambda text: read_documents(as_read(text)), (DocumentError,),
     ),
     "nginx": Target(nginx_examples, nginx),

@@ -10,6 +10,8 @@
 
 from __future__ import annotations
 
+from orrery.chaos.raft.disk import RaftDisk
+from orrery.chaos.raft.invariants import seen
 from orrery.etcd.raft_checkers import RaftCheckers
 from orrery.raft.entries import Entry, HardState
 from orrery.raft.membership import ChangeKind, ConfChange, ConfChangeSingle, ConfState, Transition, bootstrap_changes
@@ -32,8 +34,6 @@ from orrery.raft.messages import (
 from orrery.raft.node import Raft
 from orrery.raft.outputs import Apply, Output, Persist, ReadReady, Restore, RoleChanged, VoteCount, VoteDecision
 from orrery.raft.timing import Limits
-from orrery.simtest.raft.disk import RaftDisk
-from orrery.simtest.raft.invariants import seen
 
 SECOND = 1_000_000_000
 

@@ -8,12 +8,12 @@ from collections.abc import Callable
 import pytest
 from raft_lab import Lab
 
+from orrery.chaos.raft.disk import RaftDisk
 from orrery.etcd.raft_checkers import LEADER_COMPLETENESS
 from orrery.raft.leader import Leader
 from orrery.raft.membership import ChangeKind, ConfChange, ConfState
 from orrery.raft.node import Raft
 from orrery.raft.outputs import Persist
-from orrery.simtest.raft.disk import RaftDisk
 
 Patch = pytest.MonkeyPatch
 

@@ -9,10 +9,10 @@ import pytest
 from orrery.cluster import default_config
 from orrery.kernel import Input
 from orrery.run.documents import new_run
-from orrery.runner import recording_files
-from orrery.runner.journal import Journal
-from orrery.runner.recording_files import Recorder, chapters_in
-from orrery.runner.run_folder import Position, RunFolder
+from orrery.runner.storage import recording_files
+from orrery.runner.storage.journal import Journal
+from orrery.runner.storage.recording_files import Recorder, chapters_in
+from orrery.runner.storage.run_folder import Position, RunFolder
 from orrery.server.remote.run_files import Written, pack, unpack, write
 
 pytestmark = pytest.mark.integration

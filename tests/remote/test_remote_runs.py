@@ -13,7 +13,7 @@ from waiting import HANG_S, until_async
 
 from orrery.cluster import parse
 from orrery.kernel import SECOND
-from orrery.runner.recording_files import last_state
+from orrery.runner.storage.recording_files import last_state
 from orrery.server.branches.connection import RunLost
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.branches.run_store import RunStore

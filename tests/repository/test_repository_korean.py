@@ -52,12 +52,19 @@ def test_each_term_has_one_translation_in_the_catalogue() -> None:
     assert [(each.id, *wrong) for each in ours for wrong in wrong_terms(each.string, each.id)] == []
 
 
-@pytest.mark.parametrize("files", [
-    "frontend/src/text/ko/*.ts", "static/*.js", "backend/orrery/teaching/lessons/files/**/*.yaml", "README.ko.md",
-])
+@pytest.mark.parametrize(
+    "files",
+    [
+        "frontend/src/text/ko/*.ts",
+        "static/*.js",
+        "backend/orrery/teaching/lessons/files/**/*.yaml",
+        "README.ko.md",
+    ],
+)
 def test_each_term_has_one_translation_in_other_files(files: str) -> None:
     lines = [
-        (f"{path.name}:{number}", line) for path in sorted(PACKAGE.parents[1].glob(files))
+        (f"{path.name}:{number}", line)
+        for path in sorted(PACKAGE.parents[1].glob(files))
         for number, line in enumerate(path.read_text().splitlines(), 1)
         if path.name != "lecture.yaml" and HANGUL.search(line)
     ]
@@ -65,19 +72,22 @@ def test_each_term_has_one_translation_in_other_files(files: str) -> None:
     assert [(place, *wrong) for place, line in lines for wrong in wrong_terms(line)] == []
 
 
-@pytest.mark.parametrize(("korean", "english", "terms"), [
-    ("파드의 라벨", "", ["레이블", "Pod"]),
-    ("Pod (파드)", "", []),
-    ("컨테이너(파드)", "", ["Pod"]),
-    ("새 텀", "", ["임기"]),
-    ("커스텀 스케줄러", "", []),
-    ("Kubernetes는", "", ["쿠버네티스"]),
-    ("{en: Kubernetes, ko: 쿠버네티스}", "", []),
-    ("drain은", "", ["드레인"]),
-    ("kubectl drain은 `ls 폴더`", "", []),
-    ("서비스 삭제", "Delete the Service", ["Service"]),
-    ("서비스 시작", "Start the systemd service", []),
-])
+@pytest.mark.parametrize(
+    ("korean", "english", "terms"),
+    [
+        ("파드의 라벨", "", ["레이블", "Pod"]),
+        ("Pod (파드)", "", []),
+        ("컨테이너(파드)", "", ["Pod"]),
+        ("새 텀", "", ["임기"]),
+        ("커스텀 스케줄러", "", []),
+        ("Kubernetes는", "", ["쿠버네티스"]),
+        ("{en: Kubernetes, ko: 쿠버네티스}", "", []),
+        ("drain은", "", ["드레인"]),
+        ("kubectl drain은 `ls 폴더`", "", []),
+        ("서비스 삭제", "Delete the Service", ["Service"]),
+        ("서비스 시작", "Start the systemd service", []),
+    ],
+)
 def test_a_wrong_term_is_recognized_by_its_context(korean: str, english: str, terms: list[str]) -> None:
     assert [term for _, term in wrong_terms(korean, english)] == terms
 

@@ -3,11 +3,11 @@
 import pytest
 from watched_cluster import WatchedCluster, watched
 
+from orrery.chaos.diagnosis.applications import small_shop
 from orrery.cluster import parse
 from orrery.kernel import SECOND
 from orrery.run.facts.traffic.named_services import addresses_in, services_at
 from orrery.run.simulation import Simulation
-from orrery.witness.applications import small_shop
 
 ALL_UP = {"frontend": "up", "api": "up", "cart": "up"}
 LONE = "kubectl create deployment lone --image=nginx:1.27; kubectl expose deployment lone --port=80"

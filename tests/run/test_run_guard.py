@@ -30,7 +30,7 @@ from orrery.run.facts.workloads.pods_and_nodes import Workloads
 from orrery.run.guard import LONGEST_PAUSE, MAX_ERRORS, MAX_TRACEBACKS, ErrorGuard
 from orrery.run.pace.controller import PaceController
 from orrery.run.simulation import Simulation
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.live_run import LiveRun
 
 pytestmark = pytest.mark.integration
 

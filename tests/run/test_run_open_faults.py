@@ -5,7 +5,7 @@ import pytest
 from orrery.cluster import default_config
 from orrery.kernel import DEFAULT_EPOCH_S, SECOND
 from orrery.run.facts.machines.open_faults import OpenFaults
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.live_run import LiveRun
 
 
 def ended_by(*steps: tuple[str, str]) -> list[tuple[int, ...]]:

@@ -11,9 +11,9 @@ from orrery.cluster import default_config
 from orrery.kernel import DEFAULT_EPOCH_S, SECOND
 from orrery.records.frames import Batch, RecordSnapshot
 from orrery.run.documents import RunDocument, RunError, document_of, read_run, to_code, to_text
-from orrery.runner.live_run import LiveRun
-from orrery.runner.recording_files import CHAPTER_BYTES, Recorder, chapters_in, copy_until
-from orrery.runner.run_clock import RunClock
+from orrery.runner.process.live_run import LiveRun
+from orrery.runner.process.run_clock import RunClock
+from orrery.runner.storage.recording_files import CHAPTER_BYTES, Recorder, chapters_in, copy_until
 from orrery.teaching.scenes import manifests
 
 

@@ -12,9 +12,9 @@ from orrery.kernel import DEFAULT_EPOCH_S
 from orrery.records.offers import ActionRequest
 from orrery.run.menus.catalogue.subject import ClusterView
 from orrery.run.menus.clicks import Click
-from orrery.runner.demo import begin_with_shop
-from orrery.runner.live_run import LiveRun
-from orrery.runner.run_clock import RunClock
+from orrery.runner.process.demo import begin_with_shop
+from orrery.runner.process.live_run import LiveRun
+from orrery.runner.process.run_clock import RunClock
 
 pytestmark = pytest.mark.integration
 

@@ -5,8 +5,8 @@ from itertools import pairwise
 import pytest
 
 from orrery.kernel import SECOND
-from orrery.runner import checkpoints
-from orrery.runner.checkpoints import BUSY_S, EVERY_S, MAX_KEPT, NEAR_NS, NEAR_S, SIZE, Checkpoints, ProcessSize
+from orrery.runner.process import checkpoints
+from orrery.runner.process.checkpoints import BUSY_S, EVERY_S, MAX_KEPT, NEAR_NS, NEAR_S, SIZE, Checkpoints, ProcessSize
 
 
 @pytest.fixture

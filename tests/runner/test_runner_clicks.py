@@ -8,7 +8,7 @@ from own_applications import budget, workload
 from orrery.cluster import parse
 from orrery.kernel import DEFAULT_EPOCH_S, SECOND
 from orrery.runner.api import ROUTES
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.live_run import LiveRun
 
 pytestmark = pytest.mark.integration
 

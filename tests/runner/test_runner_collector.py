@@ -6,7 +6,7 @@ import sys
 PROGRAM = """
 import gc
 from collections import deque
-from orrery.runner.collector import collect_rarely
+from orrery.runner.process.collector import collect_rarely
 
 kept = [[number] for number in range(300_000)]
 collect_rarely()

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import orrery
-from orrery.runner.cores import usable_cores
+from orrery.runner.process.cores import usable_cores
 
 MACHINE = 16
 V2 = "30 24 0:26 / /sys/fs/cgroup rw,nosuid shared:4 - cgroup2 cgroup2 rw\n"

@@ -12,11 +12,11 @@ import pytest
 from orrery.cluster import default_config
 from orrery.kernel import SECOND, Input, in_korean
 from orrery.run.documents import new_run
-from orrery.runner.journal import Journal
-from orrery.runner.journal_lines import line_of
-from orrery.runner.recording_files import Recorder, chapters_in, last_state
 from orrery.runner.refusals import Refusal
-from orrery.runner.run_folder import Position, RunFolder
+from orrery.runner.storage.journal import Journal
+from orrery.runner.storage.journal_lines import line_of
+from orrery.runner.storage.recording_files import Recorder, chapters_in, last_state
+from orrery.runner.storage.run_folder import Position, RunFolder
 
 END = Position(9 * SECOND, 90, "real-time", False, 1.0, "abc")
 

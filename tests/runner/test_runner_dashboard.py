@@ -9,7 +9,7 @@ from orrery.kernel import DEFAULT_EPOCH_S, HOUR, SECOND, ProcessExited
 from orrery.machinery.time import human_duration
 from orrery.run.dashboard.relatives import MOST_SIBLINGS, Ownership
 from orrery.runner.api import objects
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import Refusal
 
 TICKS = "sh -c 'i=0; while true; do i=$((i+1)); echo Tick $i; sleep 1; done'"

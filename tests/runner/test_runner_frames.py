@@ -7,8 +7,8 @@ import pytest
 from orrery.cluster import parse
 from orrery.kernel import SECOND
 from orrery.records.time import ControlRequest
-from orrery.runner.frame_times import CALM_S, FRAME_S, FrameTimes, FrameWork
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.frame_times import CALM_S, FRAME_S, FrameTimes, FrameWork
+from orrery.runner.process.live_run import LiveRun
 
 SMALL = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 3, workers: 1}"
 

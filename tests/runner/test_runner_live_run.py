@@ -12,9 +12,9 @@ from orrery.records.frames import Batch
 from orrery.records.workloads import PodRecord
 from orrery.run.actions.user_actions import ResponseHandler
 from orrery.run.simulation import Simulation
-from orrery.runner.calls import OpenCall
-from orrery.runner.kubernetes_requests import KubernetesRequests
-from orrery.runner.protocol import RunSettings
+from orrery.runner.clients.kubernetes_requests import KubernetesRequests
+from orrery.runner.process.calls import OpenCall
+from orrery.runner.process.protocol import RunSettings
 from orrery.teaching.scenes import ScenePlayer, manifests
 from orrery.teaching.scenes.scene import Do, Scene, Wait
 
@@ -51,7 +51,7 @@ def test_a_client_that_gives_up_while_the_clock_is_paused_is_no_error() -> None:
 def test_a_client_that_has_waited_for_a_vote_is_told_so(monkeypatch: pytest.MonkeyPatch) -> None:
     run, sent = booted(RunViewer).live_run, []
     run.configure(RunSettings(is_frozen=True))
-    monkeypatch.setattr("orrery.runner.kubernetes_requests.MAX_PAUSED_S", 0)
+    monkeypatch.setattr("orrery.runner.clients.kubernetes_requests.MAX_PAUSED_S", 0)
     asked = {"method": "GET", "path": "/api", "query": "", "headers": {}, "body": b""}
     KubernetesRequests(run).serve(OpenCall(1, asked, "", sent.append))
     assert b"while the class votes" in b"".join(sent)

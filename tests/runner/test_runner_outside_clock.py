@@ -17,7 +17,7 @@ from orrery.machinery.pki.authority import cluster_authority, issued, subject_fo
 from orrery.machinery.time import format_time
 from orrery.node.kubelet.volumes import certificates
 from orrery.run.actions.user_actions import UserActions
-from orrery.runner.outside_clock import note_client_certificate, note_content
+from orrery.runner.clients.outside_clock import note_client_certificate, note_content
 
 DAY_S = 86_400
 

@@ -10,9 +10,9 @@ import pytest
 from orrery.cluster import parse
 from orrery.kernel import SECOND
 from orrery.run.documents import new_run
-from orrery.runner.process import RunProcess
-from orrery.runner.protocol import Kind, Messages, RunSettings, pack
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.main import RunProcess
+from orrery.runner.process.protocol import Kind, Messages, RunSettings, pack
+from orrery.runner.storage.run_folder import RunFolder
 
 pytestmark = pytest.mark.integration
 

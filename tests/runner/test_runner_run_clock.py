@@ -8,9 +8,9 @@ from apart import booted
 from run_viewer import RunViewer
 
 from orrery.kernel import SECOND
-from orrery.runner import run_clock
 from orrery.runner.api import ROUTES
-from orrery.runner.run_clock import RunClock
+from orrery.runner.process import run_clock
+from orrery.runner.process.run_clock import RunClock
 
 
 def move(run, **request):

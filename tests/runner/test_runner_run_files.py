@@ -10,11 +10,11 @@ import pytest
 from orrery.cluster import default_config
 from orrery.kernel import Input
 from orrery.run.documents import new_run
-from orrery.runner import journal as journal_file
-from orrery.runner import private_files, recording_files, run_folder
-from orrery.runner.journal import Journal
-from orrery.runner.recording_files import Recorder, chapters_in, last_state
-from orrery.runner.run_folder import Position, RunFolder
+from orrery.runner.storage import journal as journal_file
+from orrery.runner.storage import private_files, recording_files, run_folder
+from orrery.runner.storage.journal import Journal
+from orrery.runner.storage.recording_files import Recorder, chapters_in, last_state
+from orrery.runner.storage.run_folder import Position, RunFolder
 
 
 def action(number: int, more: str = "") -> Input:

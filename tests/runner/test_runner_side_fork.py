@@ -11,8 +11,8 @@ from unittest.mock import Mock
 import pytest
 from waiting import let_pass, until
 
-from orrery.runner import side_fork
-from orrery.runner.side_fork import SideFork
+from orrery.runner.process import side_fork
+from orrery.runner.process.side_fork import SideFork
 from orrery.teaching.exercises.side_work import DueWork
 
 pytestmark = [pytest.mark.integration, pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")]

@@ -2,8 +2,8 @@
 
 from orrery.records.figures import Bar, Bars, Panel, Stretch
 from orrery.records.scenes import SceneFocus
-from orrery.runner.step_times import StepTimes
-from orrery.runner.still_figures import shortened
+from orrery.runner.lessons.step_times import StepTimes
+from orrery.runner.lessons.still_figures import shortened
 from orrery.teaching.pictures.picture import figure
 
 

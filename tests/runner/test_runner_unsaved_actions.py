@@ -9,11 +9,11 @@ from full_disk import full_disk
 from orrery.cluster import default_config
 from orrery.kernel import Input
 from orrery.run.documents import new_run
-from orrery.runner import unsaved_actions
-from orrery.runner.journal import Journal, save_unsaved
-from orrery.runner.journal_lines import line_of
-from orrery.runner.recording_files import Recorder, chapters_in
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage import unsaved_actions
+from orrery.runner.storage.journal import Journal, save_unsaved
+from orrery.runner.storage.journal_lines import line_of
+from orrery.runner.storage.recording_files import Recorder, chapters_in
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.run_store import RunStore, StoreError
 from orrery.server.remote.machines import RemoteLink
 from orrery.server.remote.relay import RunOutput

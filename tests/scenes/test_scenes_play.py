@@ -38,7 +38,6 @@ from orrery.teaching.scenes.player import reading_s
 from orrery.teaching.scenes.scene import Do, Expect, Say, Step, Wait
 from orrery.teaching.scenes.scene_actions import left_by_scenes
 
-MORE_SEEDS = (1, 2, 3)
 HANGUL = re.compile("[가-힣]")
 VIEWS = re.findall(r"'(\w+)'", re.search(  # type: ignore[union-attr]
     r"VIEWS = \[(.*?)\]", Path("frontend/src/state/route.svelte.ts").read_text(), re.DOTALL)[1])
@@ -197,16 +196,6 @@ def test_the_concepts_of_nodes_and_network_have_an_entry_and_a_part_that_the_pag
     for entry_id, (_, part, _) in ON_THE_STAGE.items():
         assert ATLAS[entry_id].scene in SCENES
         assert not part or f'part="{re.sub("^loop-.*", "loop-{loop.name}", part)}"' in cards, entry_id
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("scene_id", SCENES)
-@pytest.mark.parametrize("seed", MORE_SEEDS)
-def test_a_scene_does_not_depend_on_the_seed(scene_id: str, seed: int) -> None:
-    """With the seed of the test above, these are four."""
-    scene, usual = SCENES[scene_id], booted(seed)
-    config = scene.config() if scene.config is not None else usual.config
-    apart(lambda: run_headless(scene, usual if config == usual.config else Simulation(seed, config)))
 
 
 def test_the_id_of_a_merged_scene_leads_to_one_that_exists() -> None:

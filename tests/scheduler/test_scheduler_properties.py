@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 from scheduler_objects import a_node, a_pod
 
+from orrery.chaos.scheduler import random_objects
 from orrery.kernel.randomness import RandomStream
 from orrery.machinery.objects import put
 from orrery.scheduler.cycle import schedule
@@ -14,7 +15,6 @@ from orrery.scheduler.decision import Decision
 from orrery.scheduler.plugins import default_framework
 from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.nodeinfo import PodInfo, Snapshot
-from orrery.simtest.scheduler import random_objects
 
 Object = dict[str, Any]
 SEEDS = range(150)

@@ -4,7 +4,7 @@ import json
 
 from orrery.cluster import default_config
 from orrery.run.simulation import Simulation
-from orrery.runner.collector import ignore_ended_clusters
+from orrery.runner.process.collector import ignore_ended_clusters
 from orrery.teaching.exercises.checking import play, prepared
 from orrery.teaching.exercises.library import built_in_exercise
 from orrery.teaching.scenes import SCENES

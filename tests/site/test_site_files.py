@@ -1,7 +1,7 @@
 """Python in a browser has no `os.link`."""
 
-from orrery.runner.damage import keep_original
-from orrery.runner.recording_files import Recorder, chapters_in, copy_until
+from orrery.runner.storage.damage import keep_original
+from orrery.runner.storage.recording_files import Recorder, chapters_in, copy_until
 
 
 def test_a_branch_gets_whole_chapters_without_hard_links(tmp_path, monkeypatch):

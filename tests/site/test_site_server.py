@@ -10,7 +10,7 @@ import site_locks
 from waiting import until_async
 
 from orrery.run.documents import new_run, to_text
-from orrery.runner.live_run import boot
+from orrery.runner.process.live_run import boot
 from orrery.server.branches.run_store import RunStore
 from orrery.server.branches.server_state import BranchState, ServerState
 from orrery.site.browser.server import BrowserServer, boot_ahead

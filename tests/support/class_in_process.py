@@ -18,7 +18,7 @@ from orrery.server.classroom.teaching import ClassroomFile, Teaching
 from orrery.server.web.access.hosts import HostNames
 from orrery.server.web.access.people import People
 from orrery.server.web.app import create_api
-from orrery.server.web.page import add_page
+from orrery.server.web.handlers.page import add_page
 from orrery.server.web.unsaved import UnsavedChanges
 from orrery.teaching.exercises.progress import AttemptProgress
 from orrery.teaching.lessons.format import Lesson

@@ -24,10 +24,10 @@ from orrery.etcd.options import MemberOptions
 from orrery.etcd_api.calls import EtcdCalls
 from orrery.kernel import Kernel, Process
 from orrery.run.pace.patience import Patience
-from orrery.runner.etcd_requests import etcd_call, etcd_http
-from orrery.runner.live_run import Audience, LiveRun
-from orrery.runner.promises import WallTimers
-from orrery.runner.protocol import RunSettings
+from orrery.runner.clients.etcd_requests import etcd_call, etcd_http
+from orrery.runner.process.live_run import Audience, LiveRun
+from orrery.runner.process.promises import WallTimers
+from orrery.runner.process.protocol import RunSettings
 from orrery.server.web.etcd.servers import EtcdServers
 
 HOSTS = ("etcd-1", "etcd-2", "etcd-3")

@@ -15,9 +15,9 @@ from orrery.server.web.access.hosts import HostNames
 from orrery.server.web.access.people import People
 from orrery.server.web.access.public_url import PublicUrl
 from orrery.server.web.app import create_api
-from orrery.server.web.manual import add_manual
-from orrery.server.web.openapi import add_openapi
-from orrery.server.web.page import add_page
+from orrery.server.web.handlers.manual import add_manual
+from orrery.server.web.handlers.openapi import add_openapi
+from orrery.server.web.handlers.page import add_page
 
 
 class FakeRuns:

@@ -129,7 +129,7 @@ def _load_what_commands_need():
     import orrery.cli.commands.check
     import orrery.cli.commands.serve
     import orrery.machinery.cel.grammar
-    import orrery.runner.process
+    import orrery.runner.main
     import orrery.server.web.server  # noqa: F401
     from orrery.run.release import recording_release, release
     from orrery.server.classroom.library import LessonLibrary
@@ -183,14 +183,14 @@ def _fork_first_process(command, *, env, **options):
 
 
 def _become_first_process(key):
-    from orrery.runner import process
+    from orrery.runner import main
     from orrery.system.connections import LocalAddress
 
     os.closerange(3, os.sysconf("SC_OPEN_MAX"))
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     try:
-        process.main(LocalAddress.from_environment(), key)
+        main.main(LocalAddress.from_environment(), key)
     except SystemExit as ending:
         os._exit(ending.code)
     except BaseException:  # it must not return into the server's code

@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from types import SimpleNamespace
 from typing import Any
 
-from orrery.runner.calls import CallServer, Operation
-from orrery.runner.protocol import Messages
+from orrery.runner.process.calls import CallServer, Operation
+from orrery.runner.process.protocol import Messages
 from orrery.server.branches.branch import BranchUsage
 from orrery.server.branches.connection import RunConnection
 

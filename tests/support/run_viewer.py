@@ -8,8 +8,8 @@ from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import DEFAULT_EPOCH_S, TraceEvent
 from orrery.records.frames import Batch, RecordSnapshot
 from orrery.records.time import ControlRequest
-from orrery.runner.live_run import LiveRun
-from orrery.runner.run_clock import RunClock
+from orrery.runner.process.live_run import LiveRun
+from orrery.runner.process.run_clock import RunClock
 
 POD = kube.pod("solo")
 

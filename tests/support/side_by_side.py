@@ -26,9 +26,9 @@ from waiting import HANG_S, until
 from orrery.bench.ports import free_port
 from orrery.cluster import ClusterConfig
 from orrery.kernel import SECOND, Task
-from orrery.runner.calls import OpenCall
-from orrery.runner.kubernetes_requests import KubernetesRequests
-from orrery.runner.live_run import LiveRun
+from orrery.runner.clients.kubernetes_requests import KubernetesRequests
+from orrery.runner.process.calls import OpenCall
+from orrery.runner.process.live_run import LiveRun
 from orrery.server.web.gateway import Gateway
 from orrery.server.web.kubeconfig import kubeconfig
 from orrery.server.web.pki import credentials

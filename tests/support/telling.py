@@ -7,7 +7,7 @@ from apart import booted
 from asking import DEMO, AskedCluster
 from watched_cluster import CLUSTER
 
-from orrery.witness.endings import EndingWitness
+from orrery.chaos.diagnosis.endings import EndingWitness
 
 # What depends on the seed, or on the timing of messages.
 VARYING = (

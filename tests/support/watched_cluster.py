@@ -4,8 +4,8 @@ import yaml
 from apart import booted
 from terminal_client import Simulation, TerminalClient
 
+from orrery.chaos.diagnosis.applications import small_shop
 from orrery.cluster import parse
-from orrery.witness.applications import small_shop
 
 CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 3}"
 LAG_NS = 1_100_000_000

@@ -19,7 +19,7 @@ from orrery.machinery.encoding.text import read_text
 from orrery.machinery.portable import utc_time
 from orrery.run.script import read_script
 from orrery.server.web import kubernetes_port, pki
-from orrery.server.web.api import checks
+from orrery.server.web.handlers import checks
 from orrery.server.web.page_files import PageFiles
 from orrery.system import browsers, console, features
 from orrery.teaching.lessons.reading import LessonError, read

@@ -12,8 +12,8 @@ import pytest
 from waiting import HANG_S, until, until_async
 
 from orrery.run.trials.forks import has_fork
-from orrery.runner.helper_process import HelperProcess
-from orrery.runner.private_files import append_to, replace_file
+from orrery.runner.process.helper_process import HelperProcess
+from orrery.runner.storage.private_files import append_to, replace_file
 from orrery.server.branches import watchdog
 from orrery.system import files
 from orrery.system.locks import lock_folder

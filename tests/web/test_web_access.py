@@ -22,8 +22,8 @@ from orrery.server.web.access.guard import Guard
 from orrery.server.web.access.hosts import HostNames
 from orrery.server.web.access.log import outline_of_body, outline_of_command
 from orrery.server.web.access.people import MAX_REQUESTS, MAX_SOCKETS, ClassRole, People, Person
-from orrery.server.web.access.routes import qr_code
 from orrery.server.web.gateway import Gateway
+from orrery.server.web.handlers.access import qr_code
 from orrery.server.web.kubeconfig import token_for
 from orrery.server.web.openapi.handlers import handlers_of
 from orrery.server.web.routes import ROUTES, Need, page_table, route_of

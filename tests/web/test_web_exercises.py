@@ -18,7 +18,7 @@ from websockets.sync.client import connect
 
 import classroom
 from classroom import Member
-from orrery.runner.recording_files import last_state
+from orrery.runner.storage.recording_files import last_state
 
 pytestmark = pytest.mark.integration
 

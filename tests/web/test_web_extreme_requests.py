@@ -6,7 +6,7 @@ import pytest
 from fake_runs import FakeRuns, application, browse
 
 from orrery.records.lessons import RecordRequest
-from orrery.runner.routes import LARGEST, Routes
+from orrery.runner.api.routes import LARGEST, Routes
 
 HUGE = 10**400
 

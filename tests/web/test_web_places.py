@@ -13,7 +13,7 @@ from waiting import let_pass
 
 from orrery.cluster import default_config
 from orrery.run.documents import new_run
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.branch import MAIN, Branch
 from orrery.server.branches.branch_starter import BranchStarter
 from orrery.server.branches.run_manager import RunManager

@@ -14,7 +14,7 @@ from orrery.cli.start_message import own_page, tell_addresses, tell_presenter
 from orrery.runner.refusals import HttpReply
 from orrery.server.web.access.people import People
 from orrery.server.web.access.public_url import PublicUrl
-from orrery.server.web.access.routes import qr_code
+from orrery.server.web.handlers.access import qr_code
 from orrery.server.web.server import ServerOptions
 
 ORIGIN, PREFIX = "https://hub.example", "/user/kim%20a/proxy/8000"

@@ -109,7 +109,10 @@ def test_no_text_reaches_a_shell_of_this_machine() -> None:
     images = {"images/apps/stand_in.py", "images/building.py", "userland/tools/system/host_tools.py"}
     assert shells == images, "a simulated image may have a shell; nothing here starts a real one"
     starts = {str(path.parent) for path, text in texts.items() if re.search("import subprocess|create_subproc", text)}
-    allowed = {"bench", "server/branches", "server/web/api", "cli", "cli/clips", "site/build", "runner", "system"}
+    allowed = {
+        "bench", "server/branches", "server/web/handlers", "cli", "cli/clips", "site/build",
+        "runner/process", "system",
+    }
     assert starts <= allowed, "only for runs and checks, and for the command line"
 
 

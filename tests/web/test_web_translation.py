@@ -15,10 +15,10 @@ from orrery.kernel import SECOND
 from orrery.machinery.resources import PODCERTIFICATEREQUESTS
 from orrery.machinery.time import format_micro_time, format_time, parse_time
 from orrery.run.simulation import Simulation
-from orrery.runner import wall_time
-from orrery.runner.client_times import Translator
-from orrery.runner.kubernetes_requests import KubernetesRequests
-from orrery.runner.live_run import LiveRun
+from orrery.runner.clients import wall_time
+from orrery.runner.clients.client_times import Translator
+from orrery.runner.clients.kubernetes_requests import KubernetesRequests
+from orrery.runner.process.live_run import LiveRun
 from orrery.server.web.gateway import Gateway
 
 HOUR_S = 3600

@@ -8,9 +8,9 @@ import pytest
 from waiting import skip_time
 
 from orrery.run.pace.patience import Patience
-from orrery.runner.promises import WallTimers
-from orrery.runner.protocol import Kind, pack
-from orrery.runner.terminals import READS_S, TerminalClient
+from orrery.runner.clients.terminals import READS_S, TerminalClient
+from orrery.runner.process.promises import WallTimers
+from orrery.runner.process.protocol import Kind, pack
 from orrery.server.branches.connection import RunConnection
 from orrery.server.branches.feed import Feed
 from orrery.server.web.viewers import HIDDEN_S, Viewer

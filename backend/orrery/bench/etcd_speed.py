@@ -16,13 +16,13 @@ import time
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+from orrery.chaos.raft.profile import run as run_seed
 from orrery.etcd.client import Client
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.mvcc.store import MvccStore
 from orrery.etcd.requests.kv import Put, Range
 from orrery.kernel import MILLISECOND, SECOND, Address, Kernel, Process, sleep
 from orrery.machinery.etcd_ports import CLIENT_PORT
-from orrery.simtest.raft.profile import run as run_seed
 
 BASELINE = "baseline.json"
 

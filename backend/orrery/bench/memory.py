@@ -12,8 +12,8 @@ from orrery.cluster import default_config
 from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.kernel.units import SECOND
 from orrery.records.time import ControlRequest
-from orrery.runner.collector import collect_rarely, return_memory
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.collector import collect_rarely, return_memory
+from orrery.runner.process.live_run import LiveRun
 from orrery.system.processes import run_child
 from orrery.system.python import python_command
 

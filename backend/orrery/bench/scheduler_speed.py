@@ -15,7 +15,7 @@ from orrery.bench import scheduler_decisions, scheduler_path
 from orrery.bench import scheduler_templates as templates
 from orrery.bench.measure import resident_bytes
 from orrery.bench.scheduler_workloads import WORKLOADS, CreateNodes, CreatePods, Workload
-from orrery.runner.collector import collect_rarely
+from orrery.runner.process.collector import collect_rarely
 from orrery.system.processes import run_child
 from orrery.system.python import python_command
 

@@ -24,7 +24,7 @@ def main() -> None:
 
     from orrery.cli.application import run
     from orrery.cli.interrupts import repeat_dropped_interrupts
-    from orrery.runner.collector import collect_rarely
+    from orrery.runner.process.collector import collect_rarely
 
     # A run may end between an action and its first step.
     warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)

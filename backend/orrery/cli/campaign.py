@@ -1,27 +1,22 @@
 """Runs simulation tests for many seeds on several cores."""
 
-import importlib
+import math
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import FIRST_COMPLETED, Executor, Future, wait
 from dataclasses import dataclass, field
-from types import ModuleType
 
+from orrery.chaos.outcome import SeedOutcome, SeedTotals
+from orrery.chaos.profiles import profile_named
 from orrery.cli.players import worker_pool
-from orrery.simtest.outcome import SeedOutcome, SeedTotals
 
-PROFILES = {
-    **{name: f"orrery.simtest.{name}.profile" for name in ("raft", "etcd", "scheduler", "api", "cluster")},
-    "diagnosis": "orrery.witness.profile",
-    "values": "orrery.boundary_values.profile",
-}
 BATCH_S = 1.0  # work for a process at a time
 
 
 @dataclass(slots=True)
 class Campaign:
     """Seeds first..first+seeds-1 of a profile; `tally` sums up those that are done. `executor`: where they run; None:
-    in processes of this machine."""
+    in processes of this machine. `budget_s`: no seed is started after this time."""
 
     profile: str
     members: int
@@ -29,13 +24,14 @@ class Campaign:
     seeds: int
     jobs: int
     executor: Executor | None = None
+    budget_s: float = math.inf
     tally: SeedTotals = field(default_factory=SeedTotals)
     cpu_s: float = 0.0  # of all cores together
     wall_s: float = 0.0
     interrupted: bool = False
 
     def run(self, on_progress: Callable[[], object]) -> None:
-        """Runs all seeds, or until Ctrl-C; calls `on_progress` after each batch."""
+        """Runs all seeds, or until the time is up or Ctrl-C; calls `on_progress` after each batch."""
         begin_s = time.monotonic()
         try:
             for outcomes, cpu_s in self._outcomes():
@@ -52,6 +48,8 @@ class Campaign:
         if self.jobs == 1 and self.executor is None:
             for seed in range(self.first, self.first + self.seeds):
                 yield work(self.profile, self.members, seed, 1)
+                if self.wall_s >= self.budget_s:
+                    break
             return
         with self.executor or worker_pool(self.jobs) as pool:
             waiting: dict[Future[tuple[list[SeedOutcome], float]], int] = {}
@@ -67,18 +65,16 @@ class Campaign:
                         outcomes, cpu_s = done.result()
                         batch = max(1, min(200, int(count * BATCH_S / max(cpu_s, 1e-3))))
                         yield outcomes, cpu_s
+                    if self.wall_s >= self.budget_s:
+                        end = following
             except KeyboardInterrupt:
                 pool.shutdown(wait=False, cancel_futures=True)
                 raise
 
 
-def module(profile: str) -> ModuleType:
-    return importlib.import_module(PROFILES[profile])
-
-
 def work(profile: str, members: int, first: int, count: int) -> tuple[list[SeedOutcome], float]:
     """Runs some seeds in this process; returns their outcomes and the CPU time."""
     begin_s = time.process_time()
-    run = module(profile).run
+    run = profile_named(profile).run
     outcomes = [run(seed, members) for seed in range(first, first + count)]
     return outcomes, time.process_time() - begin_s

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import click
 
-from orrery.runner.private_files import make_folder
+from orrery.runner.storage.private_files import make_folder
 
 
 def data_folder(chosen: Path | None) -> Path:

@@ -15,8 +15,8 @@ from orrery.cli.grades import GradedFile
 from orrery.cli.players import worker_pool
 from orrery.cli.progress import Progress
 from orrery.run.trials.forks import CopyLost, has_fork, in_fork
-from orrery.runner.collector import collect_rarely
-from orrery.runner.helper_process import HelperProcess
+from orrery.runner.process.collector import collect_rarely
+from orrery.runner.process.helper_process import HelperProcess
 from orrery.system.limits import limit_cpu
 from orrery.teaching.exercises.grading import Grade, grade
 from orrery.teaching.exercises.hand_in import HandedAttempt

@@ -17,7 +17,7 @@ from typing import IO, Any
 import click
 import psutil
 
-from orrery.runner.private_files import write_all
+from orrery.runner.storage.private_files import write_all
 from orrery.system.browsers import BROWSERS, INSTALL_BROWSER, with_devtools_pipes
 from orrery.system.files import remove_folder
 from orrery.system.processes import family_of, tied_child

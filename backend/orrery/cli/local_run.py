@@ -1,11 +1,11 @@
-"""A run in the process of a command, which asks it with the messages of `orrery.runner.protocol`."""
+"""A run in the process of a command, which asks it with the messages of `orrery.runner.process.protocol`."""
 
 from collections.abc import Callable
 from typing import Any
 
-from orrery.runner.calls import CallServer, OpenCall, Operation
-from orrery.runner.command_run import CommandRun
-from orrery.runner.protocol import Kind, Messages, pack
+from orrery.runner.process.calls import CallServer, OpenCall, Operation
+from orrery.runner.process.command_run import CommandRun
+from orrery.runner.process.protocol import Kind, Messages, pack
 
 
 class LocalRun:

@@ -19,7 +19,7 @@ from orrery.cli.options import read_config
 from orrery.cluster import BootFailure
 from orrery.records.checks import MOST_SKIPPED_S
 from orrery.run.documents import RunDocument
-from orrery.runner.collector import collect_rarely, ignore_ended_clusters
+from orrery.runner.process.collector import collect_rarely, ignore_ended_clusters
 
 
 def read_application(paths: Sequence[str], config: Path | None) -> OwnApplication:

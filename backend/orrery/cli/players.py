@@ -7,8 +7,8 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor
 
-from orrery.runner.collector import collect_rarely, ignore_ended_clusters
-from orrery.runner.cores import usable_cores
+from orrery.runner.process.collector import collect_rarely, ignore_ended_clusters
+from orrery.runner.process.cores import usable_cores
 
 AT_ONCE = 2
 

@@ -6,7 +6,7 @@ import click
 
 from orrery.cli.players import play_all
 from orrery.cli.progress import Progress
-from orrery.runner.section_recorder import SUMMARY, SectionSummary, record_section
+from orrery.runner.lessons.section_recorder import SUMMARY, SectionSummary, record_section
 from orrery.server.classroom.section_cache import SectionCache, key_of
 from orrery.teaching.lessons.format import Lesson
 from orrery.teaching.lessons.outline import Outline, Section

@@ -9,7 +9,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from orrery.runner.damage import copy_of
+from orrery.runner.storage.damage import copy_of
 from orrery.server.branches.run_store import RunStore
 from orrery.server.classroom.class_folder import CLASSES, LESSONS, PEOPLE, written_s
 from orrery.server.classroom.students.exam_files import ExamFiles

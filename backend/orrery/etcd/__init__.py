@@ -11,6 +11,7 @@ applies committed entries to its store, and serves clients (port 2379).
     auth/       users, roles and permissions
     disk/       a member's files: write-ahead log, snapshots and database
     backup/     snapshots as `etcdctl` saves them, archives of later revisions, and restoring from both
+    experiments/  a group of members alone on a kernel
     invariants  checks Raft's safety properties on the trace, with the `raft_checkers`
     forgetting  removes earlier versions from memory and files, before an exercise begins
 

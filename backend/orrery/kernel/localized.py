@@ -75,9 +75,9 @@ def fill(form: str, parts: Mapping[str, Part]) -> str:
     """A form with its parts filled in; lists are joined by commas."""
     if not parts:
         return form
-    return form.format_map({
-        name: part if isinstance(part, str | int | float) else ", ".join(part) for name, part in parts.items()
-    })
+    return form.format_map(
+        {name: part if isinstance(part, str | int | float) else ", ".join(part) for name, part in parts.items()}
+    )
 
 
 def in_korean(text: str) -> str:
@@ -85,7 +85,10 @@ def in_korean(text: str) -> str:
     if not isinstance(text, LocalizedText):
         return text
     parts = {
-        name: part if isinstance(part, int | float) else in_korean(part) if isinstance(part, str)
+        name: part
+        if isinstance(part, int | float)
+        else in_korean(part)
+        if isinstance(part, str)
         else [in_korean(one) for one in part]
         for name, part in text.parts.items()
     }

@@ -17,7 +17,7 @@ PACKAGES = (
     "raft", "run", "scheduler", "terminal", "userland",
 )
 # Those that cannot change the recording of a lesson's section; all others can.
-ABOVE_RECORDINGS = ("bench", "cli", "server", "site")
+ABOVE_RECORDINGS = ("bench", "chaos", "cli", "server", "site")
 SOURCE, DATA = (".py", ".yaml"), (".txt", ".gz")
 CATALOGUE = "translations/ko.po"  # terminal commands print Korean too
 STAMP = "release.txt"  # has both answers in a static site, which has no source

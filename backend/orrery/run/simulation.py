@@ -1,6 +1,6 @@
 """One booted cluster with its records, projections, terminal and actions.
 
-The server shows one (`orrery.runner.live_run`), scenes play on one, and commands run one without a page.
+The server shows one (`orrery.runner.process.live_run`), scenes play on one, and commands run one without a page.
 """
 
 from collections.abc import Callable

@@ -6,17 +6,17 @@ from orrery.records.time import BranchView
 from orrery.run.documents import document_of
 from orrery.run.frames import to_json
 from orrery.runner.api import GENERAL_ROUTES, ROUTES
-from orrery.runner.attempts import give_help, take_step, tell_failed_copy
-from orrery.runner.calls import OpenCall, Operation
-from orrery.runner.etcd_requests import etcd_call, etcd_http
-from orrery.runner.kubernetes_requests import KubernetesRequests
-from orrery.runner.kubernetes_streams import kubernetes_stream
-from orrery.runner.live_run import TIME_IS_UP, LiveRun
-from orrery.runner.protocol import RunSettings
+from orrery.runner.api.routes import Routes
+from orrery.runner.clients.etcd_requests import etcd_call, etcd_http
+from orrery.runner.clients.kubernetes_requests import KubernetesRequests
+from orrery.runner.clients.kubernetes_streams import kubernetes_stream
+from orrery.runner.clients.terminals import open_terminal
+from orrery.runner.process.attempts import give_help, take_step, tell_failed_copy
+from orrery.runner.process.calls import OpenCall, Operation
+from orrery.runner.process.live_run import TIME_IS_UP, LiveRun
+from orrery.runner.process.protocol import RunSettings
 from orrery.runner.refusals import HttpReply
-from orrery.runner.routes import Routes
 from orrery.runner.sharing.redaction import without_secrets
-from orrery.runner.terminals import open_terminal
 from orrery.teaching.scenes import SCENES, ScenePlayer, is_free
 
 

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 edbd44ca8029a59276bdaa7b7cdfc8963e7cc408a4503e132d8371f2cc253254
+// schema sha256 d7575347106dcf9386681570792653280dba32bc516641d26272c139917e83fb
 
 export type Records = unknown;
 export type ServerFrame =
@@ -134,7 +134,7 @@ export interface RequestHop {
   service: string;
 }
 /**
- * POST /api/action runs it; POST /api/action/line and /api/action/preview only describe it.
+ * POST /api/action runs it; POST /api/action/preview only describes it.
  */
 export interface ActionRequest {
   action: string;
@@ -5519,24 +5519,6 @@ export interface RecordedLesson {
 export interface RecordingIndex {
   chapters: ChapterView[];
   now_ns: number;
-}
-/**
- * POST /api/scene/rehearse: how far the section has been played.
- */
-export interface Rehearsal {
-  is_over: boolean;
-  problem: Words | null;
-  results: {
-    [k: string]: boolean[];
-  };
-}
-/**
- * POST /api/lesson/rehearsal: prepares a section of a script in a branch, which is the reply. POST
- * /api/lesson/rehearsal/end?branch= deletes it.
- */
-export interface RehearsalRequest {
-  id: string;
-  section: number;
 }
 /**
  * POST /api/repeat: faults and drains, each at its time from now.

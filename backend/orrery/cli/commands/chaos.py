@@ -1,21 +1,24 @@
 """`orrery chaos`."""
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 import click
 
+from orrery.chaos.outcome import MinimalFailure, SeedOutcome
+from orrery.chaos.profiles import PROFILES, WITHOUT_MEMBERS, profile_named
 from orrery.cli import campaign
 from orrery.cli.options import PAGE_PORT, ray_option
 from orrery.cli.progress import Progress
 from orrery.cli.values import SEED
-from orrery.runner.cores import usable_cores
-from orrery.simtest.outcome import MinimalFailure, SeedOutcome
+from orrery.runner.process.cores import usable_cores
 
 if TYPE_CHECKING:
     from orrery.server.remote.seeds import ClusterExecutor
 
+USUAL_SEEDS, MOST_SEEDS = 200, 10_000_000
 MAX_SHOWN = 5  # failures that are reduced and shown
 REPLAYABLE = ("raft", "etcd")  # profiles whose failures the page can play
 
@@ -24,9 +27,12 @@ INTERRUPTED = 130
 
 
 @click.command()
-@click.option("--profile", type=click.Choice(list(campaign.PROFILES)), default="raft", show_default=True,
+@click.option("--profile", type=click.Choice(PROFILES), default="raft", show_default=True,
               help="What to test.")
-@click.option("--seeds", type=click.IntRange(1, 10_000_000), default=200, show_default=True, help="The number of runs.")
+@click.option("--seeds", type=click.IntRange(1, MOST_SEEDS),
+              help=f"The number of runs. Default: {USUAL_SEEDS}, or as many as fit into --minutes.")
+@click.option("--minutes", type=click.FloatRange(0, 7 * 24 * 60, min_open=True),
+              help="Start no further runs after this much real time.")
 @click.option("--first", type=SEED, metavar="N", default=0, show_default=True, help="The first seed.")
 @click.option("--members", type=click.IntRange(1, 7), default=3, show_default=True,
               help="The number of Raft members, etcd members, API servers or control plane nodes.")
@@ -36,7 +42,8 @@ INTERRUPTED = 130
               help="Cores to use. Default: all that are available, up to a container's CPU quota.")
 @ray_option("Run the seeds on all CPUs of the Ray cluster at this address.")
 def command(
-    profile: str, seeds: int, first: int, members: int, jobs: int | None, mutants: bool, sizes: bool, ray: str | None
+    profile: str, seeds: int | None, minutes: float | None, first: int, members: int, jobs: int | None, mutants: bool,
+    sizes: bool, ray: str | None,
 ) -> int:
     """Test part of the cluster with random faults, one run per seed, and check the results.
 
@@ -48,17 +55,21 @@ def command(
               and clocks. Key histories must be linearizable, watches complete and in order, leases correct
     scheduler queue, cache and scheduling cycle while Pods and Nodes come, go and change and bindings fail. Every filter
               result and score is recomputed with simple formulas, and no Pod may stay pending if it fits on a node
+    volumes   the scheduler's volume plugins with small random sets of volumes and claims, compared with a simple model
     api       API servers with their etcd members and clients, 8 virtual seconds per seed: crashes, pauses and network
               faults. No acknowledged write may be lost, watches must be complete and in order, informers must agree
               with etcd, and random roles and bindings must allow exactly what a simple model allows
     cluster   a whole cluster whose workloads are edited while any component, machine or link fails for up to 400
               virtual seconds. No address, volume or Pod may have two owners, evictions must respect budgets, and after
               the last fault every workload, endpoint and kube-proxy rule must be correct again
+    recovery  one or two components are killed, hung or disconnected for 70 virtual seconds, and the cluster must then
+              recover. Any 1,266 consecutive seeds cover every component and every pair
     diagnosis the demo shop or a random application undergoes one to three faults, bad edits and repairs. What the page
               shows must match the results of real client requests, an outage must shrink without the inputs that are
               blamed for it, "Try again" must help, and a countdown must end with its event or be withdrawn for a reason
     values    50 boundary values per seed, in objects, forms, commands and faults. The objects live through a node's
               crash and their deletion. Nothing may raise an internal error or hang, and a new Pod must start afterwards
+    scenes    one built-in scene, or one section of a lesson, per seed. It must show what its captions say
 
     A failing run is repeated with fewer and fewer faults. The smallest set that still fails is printed, and the exit
     code is 1. Ctrl-C stops with a summary. The same seed gives the same run on any machine.
@@ -68,28 +79,30 @@ def command(
     """
     if ray and (jobs or mutants or sizes):
         raise click.UsageError("--ray cannot be used together with --jobs, --mutants or --sizes.")
+    if minutes and (mutants or sizes):
+        raise click.UsageError("--minutes cannot be used together with --mutants or --sizes.")
+    seeds = seeds or (MOST_SEEDS if minutes else USUAL_SEEDS)
     if sizes:
         return _sizes()
     if mutants:
         return _mutants(seeds)
     executor = _cluster(ray) if ray else None
     cores = executor.cpus if executor else jobs or usable_cores()
-    run = campaign.Campaign(profile, members, first, seeds, min(cores, seeds), executor)
+    run = campaign.Campaign(profile, members, first, seeds, min(cores, seeds), executor, 60 * (minutes or math.inf))
     with Progress() as progress:
         def report() -> None:
             if progress.is_due():
-                progress.say(f"{run.tally.seeds:,} of {seeds:,} seeds, {len(run.tally.failures)} failed")
+                progress.say(f"{run.tally.seeds:,}{_of_planned(run)} seeds, {len(run.tally.failures)} failed")
 
         run.run(report)
         for line in summary(run):
             click.echo(line)
-        judge = getattr(campaign.module(profile), "missed_shares", None)  # claims about many seeds together
+        judge = getattr(profile_named(profile), "missed_shares", None)  # claims about many seeds together
         for line in (missed := judge(run.tally.facts) if judge else []):
             click.echo(line)
         for outcome in run.tally.failures[:MAX_SHOWN]:
             progress.say(f"reducing the faults of seed {outcome.seed} ...")
-            lines = _script(outcome, members) if profile == "values" else shown(profile, members, outcome.seed)
-            for line in lines:
+            for line in _script(outcome, members) if profile == "values" else shown(profile, members, outcome):
                 click.echo(line)
     if run.tally.failures or missed:
         return FAILED
@@ -103,7 +116,7 @@ def _cluster(address: str) -> ClusterExecutor:
 
 
 def _sizes() -> int:
-    from orrery.simtest.etcd.sizes import compare, table
+    from orrery.chaos.etcd.sizes import compare, table
 
     for line in table(compare()):
         click.echo(line)
@@ -111,31 +124,32 @@ def _sizes() -> int:
 
 
 def _mutants(seeds: int) -> int:
-    from orrery.simtest.control import control
-    from orrery.simtest.mutants import MUTANTS, hunt
-    from orrery.witness.mutants import DIAGNOSIS_MUTANTS
+    from orrery.chaos.control import control
+    from orrery.chaos.mutants import MUTANTS, hunt
 
-    killed, mutants = 0, MUTANTS | DIAGNOSIS_MUTANTS
-    width = max(map(len, mutants))
-    for mutant in mutants.values():
-        module = campaign.PROFILES.get(mutant.profile, "")
-        found = hunt(mutant, most_seeds=max(seeds, 2000), whole=True, module=module)
+    killed, width = 0, max(map(len, MUTANTS))
+    for mutant in MUTANTS.values():
+        found = hunt(mutant, most_seeds=max(seeds, 2000), whole=True)
         killed += found.broken is not None
         claim = found.broken.invariant if found.broken else "NOT FOUND"
         by = found.means if found.runs == 1 or not found.broken else f"{found.means}, {found.runs:,} tried"
         click.echo(f"{mutant.name:<{width}}  {claim:<20}  {by}")
     clean, broken = control(seeds)
-    click.echo(f"found {killed} of {len(mutants)} bugs; without a bug, {len(broken)} of {clean:,} runs failed")
-    return 0 if killed == len(mutants) and not broken else FAILED
+    click.echo(f"found {killed} of {len(MUTANTS)} bugs; without a bug, {len(broken)} of {clean:,} runs failed")
+    return 0 if killed == len(MUTANTS) and not broken else FAILED
+
+
+def _of_planned(run: campaign.Campaign) -> str:
+    return f" of {run.seeds:,}" if run.seeds < MOST_SEEDS else ""
 
 
 def summary(run: campaign.Campaign) -> list[str]:
     tally = run.tally
-    of = f" of {run.seeds:,} (interrupted)" if run.interrupted else ""
+    of = f"{_of_planned(run)} (interrupted)" if run.interrupted else ""
     speed = f"{tally.seeds / run.wall_s:,.1f} a second" if run.wall_s else ""
     if run.cpu_s:
         speed += f", {tally.seeds / run.cpu_s:,.1f} per second per core"
-    members = "" if run.profile == "scheduler" else f", {run.members} members"
+    members = "" if run.profile in WITHOUT_MEMBERS else f", {run.members} members"
     lines = [f"{run.profile}: {tally.seeds:,} seeds{of}{members}: {speed}"]
     lines += ["what happened      " + _counts(tally.facts), "faults injected    " + _counts(tally.injected)]
     if tally.unknown:
@@ -143,20 +157,23 @@ def summary(run: campaign.Campaign) -> list[str]:
     return [*lines, f"violations         {len(tally.failures):,} seeds"]
 
 
-def shown(profile: str, members: int, seed: int) -> list[str]:
-    """One failure with its smallest set of faults."""
-    module = campaign.module(profile)
+def shown(profile: str, members: int, outcome: SeedOutcome) -> list[str]:
+    """One failure with its smallest set of faults, if the profile has faults to leave out."""
+    module, seed = profile_named(profile), outcome.seed
+    again = f"  to reproduce: orrery chaos --profile {profile} --members {members} --first {seed} --seeds 1"
+    if not hasattr(module, "shorten"):
+        return ["", *(f"seed {seed}: {each.invariant}: {each.text}" for each in outcome.broken), again]
     failure = module.shorten(module.run(seed, members), members)
     lines = ["", f"seed {seed}: {failure.broken[0].invariant}: {failure.broken[0].text}"]
     lines.append(f"  {len(failure.script)} of {failure.whole} faults are enough:")
     lines += [f"    {fault}" for fault in failure.script]
-    lines.append(f"  to reproduce: orrery chaos --profile {profile} --members {members} --first {seed} --seeds 1")
+    lines.append(again)
     return lines + _replay_lines(failure, members, profile) if profile in REPLAYABLE else lines
 
 
 def _script(outcome: SeedOutcome, members: int) -> Iterator[str]:
     """Yields the errors of a seed of boundary values, and then a script for the first, which takes minutes to find."""
-    from orrery.boundary_values.profile import script_for
+    from orrery.chaos.values.profile import script_for
 
     yield from (f"seed {outcome.seed}: {each.invariant}: {each.text}" for each in outcome.broken)
     yield from ("This Python script reproduces the first error:", "", *script_for(outcome, members))
@@ -164,8 +181,8 @@ def _script(outcome: SeedOutcome, members: int) -> Iterator[str]:
 
 def _replay_lines(failure: MinimalFailure, members: int, profile: str) -> list[str]:
     """A link that plays the faults on a whole cluster in the page, with the differences from the test."""
+    from orrery.chaos.replay import replay_failure
     from orrery.run.documents import MAX_LINK, to_code
-    from orrery.runner.failure_replay import replay_failure
 
     run = replay_failure(failure, members, profile)
     code = to_code(run.document)

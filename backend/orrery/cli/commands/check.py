@@ -88,8 +88,8 @@ def command(
     from orrery.cli.progress import Progress
     from orrery.cluster import BootFailure
     from orrery.run.trials.forks import CopyLost
-    from orrery.runner.collector import collect_rarely, ignore_ended_clusters
-    from orrery.runner.cores import usable_cores
+    from orrery.runner.process.collector import collect_rarely, ignore_ended_clusters
+    from orrery.runner.process.cores import usable_cores
 
     counted = _fail_on(fail_on)
     saved = _read_baseline(baseline) if baseline is not None else None

@@ -62,7 +62,7 @@ def command(
     from orrery.cli.grade_inputs import read_inputs
     from orrery.cli.grade_replays import grade_all
     from orrery.cli.grade_signatures import apply_signatures, find_key
-    from orrery.runner.cores import usable_cores
+    from orrery.runner.process.cores import usable_cores
     from orrery.server.remote.seeds import ClusterExecutor
     from orrery.teaching.lessons.spreadsheet import printable, spreadsheet
 

@@ -1,6 +1,7 @@
 """A member's plain HTTP: metrics and health, at the port of --listen-metrics-urls.
 
-At the client port etcd answers the same, and /version; real clients get that from `orrery.runner.etcd_requests`.
+At the client port etcd answers the same, and /version; real clients get that from
+`orrery.runner.clients.etcd_requests`.
 """
 
 from __future__ import annotations

@@ -37,7 +37,7 @@ class FaultOrigins:
         else:
             recent.append(fault)
             if fault and (begun := self.faults.get(fault)) is not None and begun.time_ns == event.time_ns:
-                self._remember(event.id, fault)  # direct effects are named as causes as long as the fault lasts
+                self._older[event.id] = fault  # direct effects are named as causes as long as the fault lasts
         if len(recent) > NUMBERS_KEPT + (NUMBERS_KEPT >> 4):
             surplus = len(recent) - NUMBERS_KEPT
             del recent[:surplus]

@@ -27,7 +27,7 @@ from orrery.runner.api import (
     stories,
     timing,
 )
-from orrery.runner.routes import Routes
+from orrery.runner.api.routes import Routes
 
 AREAS = (
     actions, answers, clock, components, etcd, event_details, events, logs, manifest, metrics, objects, pictures,

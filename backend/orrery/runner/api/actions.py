@@ -18,14 +18,14 @@ from orrery.records.actions import (
     ScaleRequest,
 )
 from orrery.records.texts import localize
-from orrery.runner import outside_clock
+from orrery.runner.api.routes import Routes
+from orrery.runner.clients import outside_clock
 from orrery.runner.contents import returns
-from orrery.runner.demo import add_shop
-from orrery.runner.live_run import ANSWER_S, LiveRun
 from orrery.runner.pasted_documents import read_before, read_objects
-from orrery.runner.promises import Promise
+from orrery.runner.process.demo import add_shop
+from orrery.runner.process.live_run import ANSWER_S, LiveRun
+from orrery.runner.process.promises import Promise
 from orrery.runner.refusals import HttpReply, Refusal
-from orrery.runner.routes import Routes
 
 OK, ACCEPTED = 200, 202
 LENIENT: dict[str | None, TypeAdapter[Any]] = {

@@ -11,11 +11,11 @@ from orrery.kernel import localized
 from orrery.kernel.bounded import BoundedDict
 from orrery.records.saved import AnswersRequest, DetailsReply, DetailsRequest
 from orrery.runner.api.details import Detail, DetailCollector, answer_at
+from orrery.runner.api.routes import Routes
 from orrery.runner.contents import returns
-from orrery.runner.live_run import LiveRun
-from orrery.runner.recording_files import RecordedChapter, chapters_in
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import HttpReply
-from orrery.runner.routes import Routes
+from orrery.runner.storage.recording_files import RecordedChapter, chapters_in
 
 ALONE_S = 0.25  # computing time for one request
 WATCHED_S = 0.03  # and while others watch the run; the same time then passes before the next one gets any

@@ -5,9 +5,9 @@ from pydantic import Field
 from orrery.kernel import SECOND
 from orrery.records.base import Model
 from orrery.records.time import ControlRequest, Pace, PlaybackSegment, RunInfo
-from orrery.runner.frame_times import FRAME_S
-from orrery.runner.live_run import LiveRun
-from orrery.runner.routes import Routes
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.frame_times import FRAME_S
+from orrery.runner.process.live_run import LiveRun
 
 routes = Routes()
 

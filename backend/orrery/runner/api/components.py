@@ -8,10 +8,10 @@ from orrery.images.addons.exposition import joined
 from orrery.kernel import localized
 from orrery.machinery.serving.metrics import TEXT_TYPE, written
 from orrery.node.kubelet.kubelet import Kubelet
+from orrery.runner.api.routes import Routes
 from orrery.runner.contents import returns
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import HttpReply, Refusal
-from orrery.runner.routes import Routes
 
 routes = Routes()
 

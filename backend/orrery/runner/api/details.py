@@ -13,9 +13,9 @@ import orjson
 
 from orrery.records.saved import DetailKind
 from orrery.runner.api import event_details, events, logs, metrics, objects, pictures, sequence, stories
-from orrery.runner.live_run import LiveRun
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import HttpReply
-from orrery.runner.routes import Routes
 
 AREAS = (event_details, events, logs, metrics, objects, pictures, sequence, stories)
 DETAILS = Routes(*(area.routes for area in AREAS))

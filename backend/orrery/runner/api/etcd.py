@@ -3,10 +3,10 @@
 from orrery.etcd.member import EtcdMember
 from orrery.kernel import localized
 from orrery.records.actions import Joined
+from orrery.runner.api.routes import Routes
 from orrery.runner.contents import returns
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import TEXT, HttpReply, Refusal
-from orrery.runner.routes import Routes
 
 routes = Routes()
 

@@ -10,9 +10,9 @@ from orrery.records.event_details import EventView, FlowReply
 from orrery.records.record_locks import EVENT_FIELDS, blank_fields
 from orrery.run.facts.messages.flows import flow_from_events
 from orrery.runner.api.hidden_setup import need_shown, need_shown_flow, shown_from_ns
-from orrery.runner.live_run import LiveRun
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import Refusal, unknown_flow
-from orrery.runner.routes import Routes
 
 routes = Routes()
 

@@ -8,8 +8,8 @@ from orrery.machinery.resources import RESOURCES
 from orrery.records.events import EventPage
 from orrery.run.events.pages import MAX_ROWS, EventFilter, page
 from orrery.runner.api.hidden_setup import shown_from_ns
-from orrery.runner.live_run import LiveRun
-from orrery.runner.routes import Routes
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 
 Words = Annotated[list[str], Field(max_length=40)]
 Word = Annotated[str, Field(max_length=200)]

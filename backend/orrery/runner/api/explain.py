@@ -22,9 +22,9 @@ from orrery.kernel.localized import error_message
 from orrery.machinery.objects import name_of
 from orrery.records.scheduling import ExplainedPod, ExplainReply
 from orrery.run.facts.scheduling.decisions import explained_pod
+from orrery.runner.api.routes import Routes
 from orrery.runner.contents import returns
 from orrery.runner.refusals import HttpReply, Refusal
-from orrery.runner.routes import Routes
 from orrery.scheduler.explainer.cluster import ObjectError, read_cluster
 from orrery.scheduler.explainer.decisions import ExplainOptions, PodDecision, decide_pending
 from orrery.scheduler.explainer.parsing import parse_objects

@@ -2,7 +2,7 @@
 
 from orrery.kernel import localized
 from orrery.records.locks import WHY
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import Refusal
 
 _PREPARATION = localized("this is part of the exercise's setup: to see it, unlock the “Why?” aid or solve the exercise")

@@ -12,8 +12,8 @@ from orrery.records.texts import all_text
 from orrery.run.events.titles import title
 from orrery.run.facts.timeline.component_logs import ComponentLogs
 from orrery.runner.api.hidden_setup import shown_from_ns
-from orrery.runner.live_run import LiveRun
-from orrery.runner.routes import Routes
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 
 MAX_ROWS = 500
 LEVELS = {"debug": 0, "info": 1, "warning": 2, "error": 3, "fatal": 4}

@@ -1,10 +1,10 @@
 """Clusters of one to seven etcd members that lose one member after the other, simulated on request."""
 
+from orrery.etcd.experiments.group import SIZES
+from orrery.etcd.experiments.member_losses import LossExperiment, LossResult
 from orrery.kernel import MILLISECOND
 from orrery.records.consensus import ClusterLosses, LossMoment
-from orrery.runner.routes import Routes
-from orrery.simtest.etcd.member_losses import LossExperiment, LossResult
-from orrery.simtest.etcd.sizes import SIZES
+from orrery.runner.api.routes import Routes
 
 STEP_NS = 200 * MILLISECOND
 

@@ -10,8 +10,8 @@ from orrery.machinery.resources import RESOURCES
 from orrery.records.objects import ManifestReply
 from orrery.run.dashboard.inventory import Inventory, as_yaml
 from orrery.runner.api.hidden_setup import shown_instant
-from orrery.runner.live_run import LiveRun
-from orrery.runner.routes import Routes
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 
 KINDS = (
     "Namespace", "PriorityClass", "Node", "StorageClass", "CSIDriver", "CSINode", "CSIStorageCapacity",

@@ -6,8 +6,8 @@ from pydantic import Field
 
 from orrery.records.metrics import MetricsReply
 from orrery.runner.api.hidden_setup import shown_from_ns
-from orrery.runner.live_run import LiveRun
-from orrery.runner.routes import Routes
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 
 routes = Routes()
 

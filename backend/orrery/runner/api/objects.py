@@ -27,12 +27,12 @@ from orrery.run.dashboard.rollouts import rollout_of
 from orrery.run.diagnosis.chains.following import chain_of
 from orrery.run.facts.objects.versions import ObjectTimeline
 from orrery.run.words.names import unknown_resource
+from orrery.runner.api.dry_run import try_documents
 from orrery.runner.api.hidden_setup import need_shown, shown_from_ns, shown_instant
-from orrery.runner.dry_run import try_documents
-from orrery.runner.live_run import LiveRun
+from orrery.runner.api.routes import Routes
 from orrery.runner.pasted_documents import read_before, read_objects
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import Refusal
-from orrery.runner.routes import Routes
 from orrery.terminal.kubectl.verbs.logs import WITH_PODS
 
 MAX_ROWS = 5_000

@@ -12,9 +12,9 @@ from orrery.run.menus.catalogue.subject import ClusterView
 from orrery.run.menus.clicks import MenuCommand
 from orrery.runner.api.hidden_setup import shown_instant
 from orrery.runner.api.objects import Instant
-from orrery.runner.live_run import LiveRun
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import Refusal
-from orrery.runner.routes import Routes
 
 MOST_SUBJECTS = 40
 

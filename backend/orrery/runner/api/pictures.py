@@ -8,9 +8,9 @@ from pydantic import Field
 from orrery.kernel import localized
 from orrery.records.figures import Figure, PictureSubject, PictureView
 from orrery.records.locks import OPEN, WHY, refusal_of
-from orrery.runner.live_run import LiveRun
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import Refusal
-from orrery.runner.routes import Routes
 from orrery.teaching.pictures import PICTURES, TOPICS, Asked, NothingToDraw
 
 MOST_SUBJECTS = 60

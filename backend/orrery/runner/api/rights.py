@@ -56,10 +56,10 @@ from orrery.run.actions.user_actions import ResponseHandler
 from orrery.run.dashboard.inventory import as_yaml
 from orrery.run.facts.objects.stored_policy import StoredPolicy
 from orrery.runner.api.example_objects import PATCH_EXAMPLE, example_of
-from orrery.runner.live_run import LiveRun
-from orrery.runner.promises import Promise
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
+from orrery.runner.process.promises import Promise
 from orrery.runner.refusals import Refusal
-from orrery.runner.routes import Routes
 
 ANSWER_S = 20.0
 METHODS = {

@@ -5,10 +5,10 @@ from typing import Literal
 from orrery.records.flows import Mark
 from orrery.records.time import RunLink
 from orrery.run.documents import MAX_LINK, RunDocument, document_of, to_code, to_text
+from orrery.runner.api.routes import Routes
 from orrery.runner.contents import returns
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import HttpReply
-from orrery.runner.routes import Routes
 from orrery.runner.sharing.redaction import without_secrets
 
 SecretsChoice = Literal["omit", "include"]

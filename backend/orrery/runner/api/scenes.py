@@ -4,8 +4,8 @@ from collections.abc import Callable
 
 from orrery.records.lessons import RecordedLesson, RecordRequest
 from orrery.records.time import Pace
-from orrery.runner.live_run import LiveRun
-from orrery.runner.routes import Routes
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 from orrery.teaching.lessons.recording import lesson_text
 from orrery.teaching.scenes import ScenePlayer
 

@@ -6,9 +6,9 @@ from pydantic import Field
 
 from orrery.records.sequence import SequenceReply
 from orrery.runner.api.hidden_setup import need_shown_flow
-from orrery.runner.live_run import LiveRun
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import unknown_flow
-from orrery.runner.routes import Routes
 
 routes = Routes()
 

@@ -8,9 +8,9 @@ from orrery.kernel import localized
 from orrery.records.event_details import EventBrief
 from orrery.records.stories import Story
 from orrery.run.narration.flows.flow_story import flow_story, messages_of
-from orrery.runner.live_run import LiveRun
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import Refusal, unknown_flow
-from orrery.runner.routes import Routes
 
 Instant = Annotated[int | None, Field(ge=0)]
 

@@ -1,8 +1,8 @@
 """The etcd members' heartbeat and election timeout, set while they run."""
 
 from orrery.records.actions import Accepted, TimingRequest
-from orrery.runner.live_run import LiveRun
-from orrery.runner.routes import Routes
+from orrery.runner.api.routes import Routes
+from orrery.runner.process.live_run import LiveRun
 
 routes = Routes()
 

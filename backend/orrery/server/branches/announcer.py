@@ -8,7 +8,7 @@ import asyncio
 from collections.abc import Callable, Mapping, Sequence
 
 from orrery.records.time import BranchView
-from orrery.runner.protocol import RunSettings
+from orrery.runner.process.protocol import RunSettings
 from orrery.server.branches.branch import MAIN, Branch
 from orrery.server.branches.feed import RecordedFeed
 

@@ -12,11 +12,11 @@ from orrery.records.texts import localize
 from orrery.records.time import BranchView
 from orrery.run.documents import ReplayResult, difference
 from orrery.run.release import release
-from orrery.runner.damage import clock_text, joined
-from orrery.runner.protocol import CLIENT_S
-from orrery.runner.recording_files import last_state
-from orrery.runner.run_folder import RunFolder
-from orrery.runner.unsaved_actions import UnsavedActions
+from orrery.runner.process.protocol import CLIENT_S
+from orrery.runner.storage.damage import clock_text, joined
+from orrery.runner.storage.recording_files import last_state
+from orrery.runner.storage.run_folder import RunFolder
+from orrery.runner.storage.unsaved_actions import UnsavedActions
 from orrery.server.branches.connection import RunConnection, RunLost
 from orrery.server.branches.feed import Feed, RecordedFeed
 from orrery.server.branches.recovery import Recovery

@@ -11,10 +11,10 @@ from orrery.kernel import localized
 from orrery.kernel.localized import error_message
 from orrery.machinery.quantity import format_bytes
 from orrery.run.pace.controller import Mode
-from orrery.runner.cores import usable_cores
-from orrery.runner.protocol import RunSettings
+from orrery.runner.process.cores import usable_cores
+from orrery.runner.process.protocol import RunSettings
 from orrery.runner.refusals import UNEXPECTED
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.branch import Branch, BranchOrigin
 from orrery.server.branches.connection import RunCallFailed, RunLost
 from orrery.server.branches.fatal_inputs import Crash
@@ -201,7 +201,7 @@ class BranchStarter:
             task.add_done_callback(self._tasks.discard)
 
     async def _allow_side_work(self, process: ProcessLink) -> None:
-        """Lets a few runs at a time do their side work (`orrery.runner.side_fork`), in the order in which they ask."""
+        """Lets a few runs at a time do their side work (`side_fork`), in the order in which they ask."""
         async with self._side_work:
             with contextlib.suppress(RunLost, RunCallFailed):
                 await process.connection.ask("side-work")

@@ -1,11 +1,11 @@
-"""Calls to one run, for programs that use asyncio (see `orrery.runner.protocol`)."""
+"""Calls to one run, for programs that use asyncio (see `orrery.runner.process.protocol`)."""
 
 import asyncio
 import logging
 from collections.abc import AsyncIterator, Callable, Mapping
 from typing import Any
 
-from orrery.runner.protocol import Kind, Messages, pack
+from orrery.runner.process.protocol import Kind, Messages, pack
 from orrery.runner.refusals import HttpReply
 
 _OVER = object()
@@ -108,7 +108,7 @@ class RunConnection:
     async def request(
         self, method: str, path: str, query: str = "", body: bytes = b"", *, person: str = ""
     ) -> HttpReply:
-        """The reply to an HTTP request (see `orrery.runner.routes`)."""
+        """The reply to an HTTP request (see `orrery.runner.api.routes`)."""
         arguments = {"method": method, "path": path, "query": query, "body": body}
         status, kind, headers, data = await self.ask("http", arguments, person)
         return HttpReply(data, kind, status, headers)

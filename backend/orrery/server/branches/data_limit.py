@@ -6,8 +6,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from orrery.run.release import release
-from orrery.runner.recording_files import chapters_in
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage.recording_files import chapters_in
+from orrery.runner.storage.run_folder import RunFolder
 
 FileSizes = dict[tuple[int, int], int]  # bytes by device and inode
 

@@ -1,4 +1,4 @@
-"""Finds the inputs that crash a run, by replaying it with and without them (`orrery.runner.input_trial`).
+"""Finds the inputs that crash a run, by replaying it with and without them (`orrery.runner.process.input_trial`).
 
 A kill from outside is not repeated by such a trial, so it costs no input.
 """
@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from typing import NamedTuple
 
 from orrery.kernel import SECOND
-from orrery.runner.run_folder import NEAR_END_NS
+from orrery.runner.storage.run_folder import NEAR_END_NS
 
 SUSPECT_NS = 600 * SECOND  # older inputs are not blamed: removing any input changes all later timing
 

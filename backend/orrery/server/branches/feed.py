@@ -123,7 +123,7 @@ class Feed(Batches):
 
 class RecordedFeed(Batches):
     """The last recorded instant of a run that is being replayed; its batches tell only how far that is. `state`: the
-    snapshot (`orrery.runner.recording_files.last_state`)."""
+    snapshot (`orrery.runner.storage.recording_files.last_state`)."""
 
     def __init__(self, state: Mapping[str, Any], branch: str) -> None:
         super().__init__(state["run"]["id"], state["seq"])

@@ -10,7 +10,7 @@ from pathlib import Path
 import psutil
 
 from orrery.run.trials.forks import has_fork
-from orrery.runner.checkpoints import SIZE
+from orrery.runner.process.checkpoints import SIZE
 
 BRANCH_BYTES = 300 << 20  # what a new branch may soon need
 STARTING_BYTES = 60 << 20  # what a branch that is being made takes within seconds

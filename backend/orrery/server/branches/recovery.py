@@ -13,9 +13,9 @@ from time import monotonic
 
 from orrery.kernel import localized
 from orrery.run.release import release
-from orrery.runner.damage import clock_text, joined
-from orrery.runner.journal import save_unsaved
-from orrery.runner.run_folder import NEAR_END_NS, RunFolder
+from orrery.runner.storage.damage import clock_text, joined
+from orrery.runner.storage.journal import save_unsaved
+from orrery.runner.storage.run_folder import NEAR_END_NS, RunFolder
 from orrery.server.branches.connection import RunCallFailed
 from orrery.server.branches.fatal_inputs import Trial, inputs_to_keep
 from orrery.teaching.exercises.exercise_run import BEGIN, COPY

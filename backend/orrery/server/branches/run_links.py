@@ -5,7 +5,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from orrery.records.base import Model
-from orrery.runner.damage import read_copy, read_intact, write_twice
+from orrery.runner.storage.damage import read_copy, read_intact, write_twice
 
 LINK = "branch.json"
 

@@ -4,8 +4,8 @@ There is always a branch "main". Others begin in the past of a branch, or are op
 made by replaying the inputs. A scene that needs another cluster gets a branch of its own. Real clients use one branch,
 until they are moved to another.
 
-Each branch has a folder with all that its run needs (`orrery.runner.run_folder`), and a process that plays it. The run
-of a closed branch stays on the disk, and can be opened again.
+Each branch has a folder with all that its run needs (`orrery.runner.storage.run_folder`), and a process that plays
+it. The run of a closed branch stays on the disk, and can be opened again.
 """
 
 import contextlib
@@ -19,8 +19,8 @@ from orrery.kernel import localized
 from orrery.records.time import BranchView
 from orrery.run.documents import RunDocument, new_run
 from orrery.run.pace.controller import Mode
-from orrery.runner.protocol import RunSettings
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.process.protocol import RunSettings
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.scheduler.custom.loading import sources_of
 from orrery.server.branches.announcer import Announcer
 from orrery.server.branches.branch import MAIN, Branch, BranchOrigin

@@ -10,8 +10,8 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from orrery.runner.protocol import Kind, pack
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.process.protocol import Kind, pack
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.connection import RunConnection, RunLost
 from orrery.server.branches.first_process import FirstProcess, begin
 from orrery.server.branches.memory import is_enough_for_a_branch

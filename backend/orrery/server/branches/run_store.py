@@ -1,7 +1,7 @@
 """The data folder: the runs of all servers of a user, also after a crash.
 
     data.json            the format of this folder
-    runs/ID/             a run (see `orrery.runner.run_folder`)
+    runs/ID/             a run (see `orrery.runner.storage.run_folder`)
     runs/ID/lock         locked by the server that shows the run; the lock ends with its process
     runs/ID/server.json  in the folder of a server's main run: its branches. A server that stops deletes it, so only
                          one that crashed leaves it behind.
@@ -32,12 +32,20 @@ from orrery.machinery.quantity import format_bytes
 from orrery.records.runs import RunList, StoredRun
 from orrery.records.texts import localize
 from orrery.run.release import release
-from orrery.runner.damage import copy_of, joined, keep_original, read_copy, read_intact, restored_from_copy, write_twice
-from orrery.runner.journal import save_unsaved
-from orrery.runner.private_files import NotSaved, make_folder, replace_file
-from orrery.runner.run_folder import RunFolder
-from orrery.runner.run_header import LATER_FORMAT
-from orrery.runner.unsaved_actions import UnsavedActions
+from orrery.runner.storage.damage import (
+    copy_of,
+    joined,
+    keep_original,
+    read_copy,
+    read_intact,
+    restored_from_copy,
+    write_twice,
+)
+from orrery.runner.storage.journal import save_unsaved
+from orrery.runner.storage.private_files import NotSaved, make_folder, replace_file
+from orrery.runner.storage.run_folder import RunFolder
+from orrery.runner.storage.run_header import LATER_FORMAT
+from orrery.runner.storage.unsaved_actions import UnsavedActions
 from orrery.server.branches.branch import MAIN
 from orrery.server.branches.data_limit import can_be_rebuilt, file_sizes, last_use_s, removal_order, total_bytes
 from orrery.server.branches.run_links import BranchLink, RunLinks

@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 from pydantic import AfterValidator
 
 from orrery.records.base import Model
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.branch import Branch, BranchOrigin
 
 # Earlier releases have called the first branch in a student's browser b1000001 instead of own-1.

@@ -1,6 +1,6 @@
 """Notices a process that does not answer, and ends it if it does not compute either, or takes too much memory.
 
-One that computes may only be slow; it has a limit of its own (`orrery.runner.process`). Looks are counted instead of
+One that computes may only be slow; it has a limit of its own (`orrery.runner.main`). Looks are counted instead of
 time, so that nothing is ended because the whole machine has slept.
 
 The memory is watched from outside, because a limit of the operating system would raise MemoryError in whichever

@@ -14,7 +14,7 @@ from contextlib import suppress
 from itertools import count
 from pathlib import Path
 
-from orrery.runner.private_files import make_folder, replace_file
+from orrery.runner.storage.private_files import make_folder, replace_file
 from orrery.system.files import remove_file
 from orrery.system.locks import LOCK_FILE, FolderLock, lock_folder
 

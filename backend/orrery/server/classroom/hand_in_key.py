@@ -5,8 +5,8 @@ import re
 import secrets
 from pathlib import Path
 
-from orrery.runner.damage import keep_original
-from orrery.runner.private_files import replace_file
+from orrery.runner.storage.damage import keep_original
+from orrery.runner.storage.private_files import replace_file
 
 KEY_FILE = "hand-in.key"
 KEY_BYTES = 32

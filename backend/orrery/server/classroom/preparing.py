@@ -12,9 +12,9 @@ from orrery.kernel import localized
 from orrery.kernel.bounded import BoundedDict
 from orrery.records.prepared import Preparation
 from orrery.records.texts import words
-from orrery.runner.cores import usable_cores
+from orrery.runner.lessons.section_recorder import SUMMARY, SectionSummary
+from orrery.runner.process.cores import usable_cores
 from orrery.runner.refusals import UNEXPECTED, Refusal
-from orrery.runner.section_recorder import SUMMARY, SectionSummary
 from orrery.server.branches.connection import RunCallFailed, RunLost
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.classroom.recorders import Recorders

@@ -13,7 +13,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from orrery.run.release import recording_release
-from orrery.runner.private_files import make_folder, replace_file
+from orrery.runner.storage.private_files import make_folder, replace_file
 from orrery.system.files import move, remove_file
 from orrery.teaching.lessons.outline import Section
 

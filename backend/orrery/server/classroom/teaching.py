@@ -14,7 +14,7 @@ from typing import Literal, NamedTuple
 from pydantic import BaseModel, Field, SkipValidation, ValidationError
 
 from orrery.records.base import Words
-from orrery.runner.private_files import replace_file
+from orrery.runner.storage.private_files import replace_file
 from orrery.server.classroom.ballots import Ballot, ResultRow, rows_of
 from orrery.teaching.lessons.format import Lesson, in_both
 from orrery.teaching.lessons.outline import Caption, Outline, Section

@@ -8,7 +8,7 @@ from orrery.check.copiers import LocalCopier
 from orrery.check.settled_cluster import ClusterChange, Recipe, SettledCluster
 from orrery.run.trials.failures import TrialFailure
 from orrery.run.trials.outcome import FailureOutcome
-from orrery.runner.collector import collect_rarely, ignore_ended_clusters
+from orrery.runner.process.collector import collect_rarely, ignore_ended_clusters
 
 
 class RemoteCopier:

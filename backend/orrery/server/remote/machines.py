@@ -13,8 +13,8 @@ from typing import Any
 
 from orrery.kernel import localized
 from orrery.run.release import release
-from orrery.runner.run_folder import RunFolder
-from orrery.runner.unsaved_actions import UnsavedActions
+from orrery.runner.storage.run_folder import RunFolder
+from orrery.runner.storage.unsaved_actions import UnsavedActions
 from orrery.server.branches.connection import RunLost
 from orrery.server.branches.run_process import START_S, ProcessLink, RunProcesses
 from orrery.server.remote.cluster import connect, differs

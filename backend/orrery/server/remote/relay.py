@@ -1,6 +1,6 @@
 """Plays runs on a machine of the cluster, for a server on another one.
 
-A Ray actor is one `Relay`. It starts the ordinary process of runs (`orrery.runner.process`), which forks others, and
+A Ray actor is one `Relay`. It starts the ordinary process of runs (`orrery.runner.main`), which forks others, and
 relays between their connections and the server. Before anything that a run says comes what it has written to its files,
 so that the server can write it first.
 """

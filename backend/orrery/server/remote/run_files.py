@@ -1,6 +1,6 @@
 """Copies what a run's process writes on another machine to the server's disk.
 
-The process has a folder of its own there (`orrery.runner.run_folder`). `Written` finds what is new in it, and `write`
+The process has a folder of its own there (`run_folder`). `Written` finds what is new in it, and `write`
 does the same to the run's folder on the server. Earlier chapters of the recording stay on the server: on the other
 machine they are empty files of the same size.
 """
@@ -11,10 +11,10 @@ from pathlib import Path
 from time import time_ns
 from typing import NamedTuple
 
-from orrery.runner.placement_file import PLACEMENTS, text_of
-from orrery.runner.private_files import create_file, make_folder, replace_file, write_all
-from orrery.runner.recording_files import GROWING, PACKED, chapters_in
-from orrery.runner.run_folder import UNFINISHED, RunFolder
+from orrery.runner.storage.placement_file import PLACEMENTS, text_of
+from orrery.runner.storage.private_files import create_file, make_folder, replace_file, write_all
+from orrery.runner.storage.recording_files import GROWING, PACKED, chapters_in
+from orrery.runner.storage.run_folder import UNFINISHED, RunFolder
 from orrery.system.files import sync
 
 JOURNAL, POSITION, RECORDING = "inputs", "position", "recording"

@@ -5,10 +5,10 @@ entrance      holds the ports, and serves the `starting_page` until the rest is 
 server        starts everything on one event loop
 app           the FastAPI application: the page, /api, /ws
 access        who may reach the server, and what they may do
-api           the page's HTTP API, one file for each area
-openapi       the description of that API, at /openapi.json
-manual        the manual, at /manual/
-exercises     the routes for exercises, exams and the roster
+routes        the table of all routes, with their permissions and locks
+handlers      the handlers of those routes, one file for each area
+openapi       generates the description of the API
+manual        renders the manual
 viewers       a websocket for each open page
 terminals     a websocket for each terminal
 gateway       requests of real Kubernetes clients, passed into the simulation

@@ -1,60 +1,53 @@
-"""The FastAPI application: /api and the websockets. `page.add_page` adds the page and its bundle.
+"""The FastAPI application: /api and the websockets. `handlers.page` adds the page and its bundle.
 
 `access.guard` checks every request first.
 """
 
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
-from functools import partial
-from typing import Any
 
-from fastapi import APIRouter, FastAPI, Request, Response, WebSocket, WebSocketDisconnect
-from fastapi.responses import PlainTextResponse
-from starlette.exceptions import HTTPException
+from fastapi import APIRouter, FastAPI, Request, Response
 
 from orrery import __version__
-from orrery.records.frames import Hello, PageVisibility, ServerFrame
-from orrery.runner.contents import reads, returns
-from orrery.runner.refusals import TEXT, Refusal
 from orrery.server.branches.branch import MAIN
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.classroom.lesson_service import LessonService
 from orrery.server.classroom.library import LessonLibrary
-from orrery.server.classroom.students.attempt_branches import alias_of
 from orrery.server.classroom.students.browsers import BrowserAttempts
 from orrery.server.classroom.students.exam_service import ExamService
 from orrery.server.classroom.students.exercise_service import ExerciseService
 from orrery.server.classroom.students.running_exams import RunningExams
 from orrery.server.classroom.teaching import ClassroomFile
-from orrery.server.web import browsers, class_list, exercises, prepared
-from orrery.server.web import lessons as lesson_routes
-from orrery.server.web.access import routes as access_routes
 from orrery.server.web.access.guard import Guard
-from orrery.server.web.access.hosts import HostNames, host_in
+from orrery.server.web.access.hosts import HostNames
 from orrery.server.web.access.locks import Locks
-from orrery.server.web.access.people import People, Person
-from orrery.server.web.access.public_url import BehindProxy, is_https, proxy_of
+from orrery.server.web.access.people import People
+from orrery.server.web.access.public_url import BehindProxy, is_https
 from orrery.server.web.access.voters import Voters
-from orrery.server.web.api import (
+from orrery.server.web.errors import add_error_answers
+from orrery.server.web.handlers import (
+    access,
     branches,
+    browsers,
     catalogue,
     checks,
+    class_list,
+    exercises,
     forwarding,
     general,
+    outside_tools,
+    prepared,
     prometheus,
     recording,
     runs,
     scenes,
     schema,
     sharing,
+    sockets,
 )
-from orrery.server.web.api.forwarding import ask_run, branch_of
-from orrery.server.web.errors import add_error_answers
+from orrery.server.web.handlers import lessons as lesson_routes
 from orrery.server.web.json_bodies import JsonRoute
-from orrery.server.web.terminals import REFUSED, TerminalOptions, Terminals, close_reason
+from orrery.server.web.terminals import Terminals
 from orrery.server.web.viewers import Viewers
-
-Serve = Callable[[WebSocket, Person], Awaitable[None]]
 
 MAX_VIEWERS = 500
 
@@ -106,39 +99,12 @@ def create_api(
             response.headers.setdefault("strict-transport-security", "max-age=31536000")
         return response
 
-    @app.get("/healthz")
-    async def healthz() -> dict[str, str]:
-        """Says that the server is up."""
-        return {"status": "ok"}
-
-    @app.get("/metrics")
-    @returns(media_type=TEXT)
-    async def metrics(request: Request, branch: str = "") -> Response:
-        """Returns the same as GET /api/components/metrics, at Prometheus' default path."""
-        return await ask_run(branch_of(manager, branch), request, "components/metrics", b"")
-
-    @app.get("/api/kubeconfig", response_class=PlainTextResponse)
-    @returns(media_type=TEXT)
-    async def kubeconfig_(request: Request, branch: str = "") -> str:
-        """Returns a kubeconfig for kubectl and other real clients.
-
-        The kubeconfig of an exercise always leads to the attempt that its student opened last.
-
-        `branch`: The id of a branch. Without it, the kubeconfig leads to the branch that real clients are attached to.
-        404: The Kubernetes port is turned off.
-        """
-        name = proxy.name if (proxy := proxy_of(request)) else host_in(request.headers["host"])
-        attempt = exercise_service.branches.attempt_in(branch_of(manager, branch)) if branch else None
-        text = kubeconfig(name, branch if attempt is None else alias_of(attempt.key.student))
-        if not text:
-            raise HTTPException(404, "the Kubernetes port is off")
-        return text
-
-    _add_sockets(app, guard, viewers, terminals)
+    outside_tools.add(app, manager, exercise_service, kubeconfig)
+    sockets.add(app, guard, viewers, terminals)
     if first is not None:
         app.include_router(first)
     api = app.state.api = APIRouter(prefix="/api", route_class=JsonRoute)
-    access_routes.add(api, manager, guard, viewers)
+    access.add(api, manager, guard, viewers)
     lesson_routes.add(api, manager, lessons, viewers, voters)
     exam_service = ExamService(manager, exercise_service, exams.is_class_locked)
     class_list.add(api, lessons, exercise_service, exam_service, people)
@@ -155,62 +121,3 @@ def create_api(
     if hosts.public_url is not None:
         app.add_middleware(BehindProxy, url=hosts.public_url)
     return app
-
-
-def _add_sockets(app: FastAPI, guard: Guard, viewers: Viewers, terminals: Terminals) -> None:
-    async def admit(socket: WebSocket, language: str, serve: Serve) -> None:
-        with suppress(WebSocketDisconnect):  # the client may leave at any moment, even while it is being refused
-            await check_and_serve(socket, language, serve)
-
-    async def check_and_serve(socket: WebSocket, language: str, serve: Serve) -> None:
-        try:
-            person = guard.check_socket(socket)
-        except Refusal as error:
-            if error.code == 403 and error.field == "Origin" or error.code == 421:
-                await socket.close(1008, "this page does not belong to this server")
-                return
-            await socket.accept()
-            await socket.close(REFUSED, close_reason(error, language))
-            return
-        await socket.accept()
-        person.sockets += 1
-        try:
-            await serve(socket, person)
-        finally:
-            person.sockets -= 1
-
-    @app.websocket("/ws")
-    @reads(Hello | PageVisibility)
-    @returns(ServerFrame)
-    async def websocket(socket: WebSocket, lang: str = "en") -> None:
-        """Streams a run: first a snapshot of all records, then batches of changes.
-
-        Frames are JSON. Send `{"type": "hello"}` within 10 seconds, with a `branch` unless you want the main one. To
-        continue after a lost connection, add the `run` id and the last `seq` that you received. A client that falls
-        behind gets a new snapshot.
-
-        `lang`: The language of the reason in a close frame: "en" or "ko".
-        """
-        await admit(socket, lang, viewers.serve)
-
-    @app.websocket("/ws/terminal")
-    @reads(dict[str, Any])
-    @returns(dict[str, Any])
-    async def terminal(
-        socket: WebSocket, branch: str = "", lang: str = "en", host: str = "", downloads: str | None = None,
-        screens: str | None = None,
-    ) -> None:
-        """Opens a session of the page's terminal.
-
-        Frames are JSON. Send `{"type": "line", "text": "kubectl get nodes"}` to run a command, and `{"type":
-        "interrupt"}` for Ctrl-C. The server sends `{"type": "output", "text": ...}`, and a frame of the type "prompt"
-        when it waits for a line. The type "moved" means that a new session has begun in another run. Other types serve
-        the page's editor and completion.
-
-        `lang`: The language of Orrery's own messages: "en" or "ko".
-        `host`: The simulated machine on which the session starts.
-        `downloads`: If present, the server may ask the client to download a URL.
-        `screens`: If present, less and watch send their output in frames of the type "screen".
-        """
-        options = TerminalOptions(branch, lang, host, downloads is not None, screens is not None)
-        await admit(socket, lang, partial(terminals.serve, options))

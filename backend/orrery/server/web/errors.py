@@ -7,12 +7,15 @@ from starlette.requests import ClientDisconnect
 
 from orrery.kernel.localized import error_message
 from orrery.runner.pasted_documents import PasteError
-from orrery.runner.private_files import NOT_WRITABLE, NotSaved
-from orrery.runner.refusals import UNEXPECTED, Refusal, refuse, refuse_field
+from orrery.runner.refusals import UNEXPECTED, HttpReply, Refusal, refuse, refuse_field
+from orrery.runner.storage.private_files import NOT_WRITABLE, NotSaved
 from orrery.server.branches.run_store import StoreNotWritable
-from orrery.server.web.api.forwarding import response_of
 
 INSUFFICIENT_STORAGE = 507
+
+
+def response_of(reply: HttpReply) -> Response:
+    return Response(reply.body, reply.status, dict(reply.headers), reply.kind)
 
 
 def _error(code: int, message: str, field: str = "") -> Response:

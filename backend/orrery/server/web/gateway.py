@@ -1,5 +1,5 @@
 """The Kubernetes gateway: passes requests of real clients over https on to the run that they use, and its answers back
-(`orrery.runner.kubernetes_requests`). Websockets carry `kubectl exec` and similar commands (`streams`).
+(`orrery.runner.clients.kubernetes_requests`). Websockets carry `kubectl exec` and similar commands (`streams`).
 """
 
 import asyncio
@@ -12,7 +12,7 @@ from typing import Any
 
 from orrery.apiserver.verbs.reviews import OWN_TOKEN
 from orrery.machinery.wire import ApiResponse
-from orrery.runner.kubernetes_requests import encoded, failure
+from orrery.runner.clients.kubernetes_requests import encoded, failure
 from orrery.runner.refusals import Refusal
 from orrery.server.branches.branch import Branch
 from orrery.server.branches.connection import RunCall, RunCallFailed, RunLost

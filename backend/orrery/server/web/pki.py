@@ -18,7 +18,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from orrery.runner.private_files import replace_file
+from orrery.runner.storage.private_files import replace_file
 
 log = logging.getLogger("orrery.server.web")
 

@@ -30,11 +30,11 @@ from orrery.server.web.app import create_api
 from orrery.server.web.entrance import Entrance, WaitingApp, started
 from orrery.server.web.etcd.servers import EtcdServers
 from orrery.server.web.gateway import Gateway
+from orrery.server.web.handlers.manual import add_manual
+from orrery.server.web.handlers.openapi import add_openapi
+from orrery.server.web.handlers.page import add_page
 from orrery.server.web.kubeconfig import for_a_class, kubeconfig, person_name
 from orrery.server.web.kubernetes_port import ServerCertificate, certificate_names, kubernetes_server
-from orrery.server.web.manual import add_manual
-from orrery.server.web.openapi import add_openapi
-from orrery.server.web.page import add_page
 from orrery.server.web.pki import person_certificate, state_folder
 from orrery.server.web.starting_page import StartingPage
 from orrery.server.web.unsaved import UnsavedChanges

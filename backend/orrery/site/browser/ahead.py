@@ -7,8 +7,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from orrery.run.documents import RunDocument
-from orrery.runner.live_run import LiveRun, boot
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.process.live_run import LiveRun, boot
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.run_store import SERVER
 
 

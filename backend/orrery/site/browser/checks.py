@@ -9,7 +9,7 @@ from collections.abc import Callable
 from orrery.check.copiers import InTurnCopier
 from orrery.check.page_requests import answer_check
 from orrery.run.trials.forks import COPY_LOST, CopyLost
-from orrery.runner.collector import collect_rarely, ignore_ended_clusters
+from orrery.runner.process.collector import collect_rarely, ignore_ended_clusters
 
 log = logging.getLogger("orrery.run")
 

@@ -10,7 +10,7 @@ from typing import Any, Protocol
 import orjson
 
 from orrery.kernel import localized
-from orrery.runner.collector import collect_rarely, ignore_ended_clusters
+from orrery.runner.process.collector import collect_rarely, ignore_ended_clusters
 from orrery.runner.refusals import Refusal
 from orrery.server.branches.branch import MAIN
 from orrery.server.branches.run_manager import RunManager

@@ -10,7 +10,7 @@ from orrery.records.browser_work import AttemptReport, BrowserTask
 from orrery.records.student_work import ExerciseReply, ExerciseRequest
 from orrery.records.time import BranchView
 from orrery.run.documents import new_run
-from orrery.runner.private_files import make_folder, replace_file
+from orrery.runner.storage.private_files import make_folder, replace_file
 from orrery.server.branches.branch import MAIN, Branch, BranchOrigin
 from orrery.server.branches.feed import Batches
 from orrery.server.branches.run_manager import RunManager

@@ -7,7 +7,7 @@ import gc
 import logging
 from collections.abc import Callable
 
-from orrery.runner.process import RunProcess
+from orrery.runner.main import RunProcess
 from orrery.server.branches.run_process import ProcessLink, RunProcesses
 from orrery.site.browser.ahead import BootedAhead
 

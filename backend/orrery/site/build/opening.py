@@ -5,9 +5,9 @@ import orjson
 from orrery.kernel import DEFAULT_EPOCH_S
 from orrery.run.documents import RunDocument
 from orrery.run.frames import to_json
-from orrery.runner.demo import begin_with_shop
-from orrery.runner.live_run import LiveRun
-from orrery.runner.run_clock import RunClock
+from orrery.runner.process.demo import begin_with_shop
+from orrery.runner.process.live_run import LiveRun
+from orrery.runner.process.run_clock import RunClock
 
 SECONDS = 20
 FRAME_S = 0.1

@@ -16,8 +16,8 @@ from typing import NamedTuple
 
 import orrery
 from orrery.run.release import STAMP, recording_release, release
-from orrery.runner.cores import usable_cores
-from orrery.runner.private_files import replace_file
+from orrery.runner.process.cores import usable_cores
+from orrery.runner.storage.private_files import replace_file
 from orrery.server.web.manual.sources import PACKAGED
 from orrery.site.browser.settings import lesson_json
 from orrery.site.build.parts import Say, SiteParts, node
@@ -29,7 +29,7 @@ LOADER = HOME / "site" / "browser" / "loader.py"
 COMPILER = Path(__file__).with_name("bytecode.py")
 SCRIPT = Path(__file__).with_name("pyodide.mjs")
 ONLY_ON_A_MACHINE = (
-    "bench", "cli", "server/remote", "site/build", "static", "server/web/etcd", "server/web/openapi",
+    "bench", "chaos", "cli", "server/remote", "site/build", "static", "server/web/etcd", "server/web/openapi",
     "server/web/streams", "server/web/manual", PACKAGED,
 )
 NOT_NEEDED = (".pyi", ".typed", ".md", ".po")

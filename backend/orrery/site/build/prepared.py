@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterable, Mapping
 import orjson
 
 from orrery.records.lessons import LessonList
-from orrery.runner.section_recorder import SUMMARY
+from orrery.runner.lessons.section_recorder import SUMMARY
 from orrery.server.classroom.library import LessonLibrary
 from orrery.server.classroom.script import lesson_view, script_of
 from orrery.server.classroom.section_cache import key_of
 from orrery.server.classroom.students.courses import course_view
-from orrery.server.web.api.catalogue import LISTS, as_json
+from orrery.server.web.handlers.catalogue import LISTS, as_json
 from orrery.site.build.packs import Files
 from orrery.teaching.lessons.format import Lesson
 from orrery.teaching.lessons.outline import Outline

@@ -215,7 +215,7 @@ class Traffic:
                 result = no_host if event.kind == NO_HOST.kind else REFUSED
                 self._end(event, connection, result, "server", was_counted=was_counted)
 
-    def _follow(self, known: dict[Any, _Connection], key: object, event: MessageSent, body: Segment) -> None:
+    def _follow(self, known: BoundedDict[Any, _Connection], key: object, event: MessageSent, body: Segment) -> None:
         """A packet starts at its client, or is passed on."""
         connection = known.get(key)
         if connection is None or connection.at != event.source:

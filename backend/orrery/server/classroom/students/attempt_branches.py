@@ -5,7 +5,7 @@ import time
 from contextlib import suppress
 
 from orrery.kernel import localized
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.branch import Branch
 from orrery.server.branches.branch_starter import RunCopy
 from orrery.server.branches.run_manager import RunManager

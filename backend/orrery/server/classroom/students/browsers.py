@@ -10,7 +10,7 @@ from orrery.kernel import localized
 from orrery.records.browser_work import AttemptReportRequest, BrowserTask
 from orrery.run.documents import first_error, new_run
 from orrery.runner.refusals import Refusal
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.branch import Branch
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.classroom.students.claims import ClaimChecker

@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
 
-from orrery.runner.private_files import make_folder, replace_file
+from orrery.runner.storage.private_files import make_folder, replace_file
 from orrery.server.classroom.students.exams import EXAMS
 from orrery.system.files import remove_file
 from orrery.teaching.exercises.library import exercise_names

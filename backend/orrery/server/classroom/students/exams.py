@@ -12,8 +12,8 @@ from pydantic import TypeAdapter
 
 from orrery.kernel import localized
 from orrery.records.base import Model
-from orrery.runner.damage import DAMAGED, keep_original
-from orrery.runner.private_files import make_folder, replace_file
+from orrery.runner.storage.damage import DAMAGED, keep_original
+from orrery.runner.storage.private_files import make_folder, replace_file
 from orrery.system.files import remove_file
 from orrery.teaching.exercises.hand_in import RUNS_ON_S
 

@@ -15,7 +15,7 @@ from orrery.records.chapters import StepRequest
 from orrery.records.exercises import Aid
 from orrery.run.documents import RunDocument
 from orrery.runner.refusals import NO_HELP_IN_EXAM, cannot_answer
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.branch import Branch, BranchOrigin
 from orrery.server.branches.branch_starter import RunCopy
 from orrery.server.branches.connection import RunCallFailed, RunLost

@@ -5,7 +5,7 @@ import time
 
 from orrery.kernel import localized
 from orrery.kernel.localized import error_message
-from orrery.runner.damage import joined
+from orrery.runner.storage.damage import joined
 from orrery.server.classroom.students.exercise_service import ExerciseService, help_of, in_real_time
 from orrery.server.classroom.students.kept import AttemptKey, attempts_to_hand_in
 from orrery.teaching.exercises.hand_in import HandIn

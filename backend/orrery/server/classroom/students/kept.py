@@ -21,9 +21,9 @@ from orrery.kernel import localized
 from orrery.records.base import Model
 from orrery.records.student_work import ReplayCheck
 from orrery.run.release import release
-from orrery.runner.damage import copy_of, read_copy, read_intact, write_twice
-from orrery.runner.private_files import replace_file
-from orrery.runner.run_folder import RunFolder
+from orrery.runner.storage.damage import copy_of, read_copy, read_intact, write_twice
+from orrery.runner.storage.private_files import replace_file
+from orrery.runner.storage.run_folder import RunFolder
 from orrery.server.branches.branch import Branch
 from orrery.server.branches.run_store import ATTEMPT, RunStore
 from orrery.server.classroom.students.prepared import PreparedCluster

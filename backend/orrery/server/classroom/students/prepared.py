@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from orrery.cluster import ClusterConfig
 from orrery.kernel import localized
 from orrery.run.documents import RunDocument, new_run
-from orrery.runner.cores import usable_cores
+from orrery.runner.process.cores import usable_cores
 from orrery.server.branches.branch_starter import RunCopy
 from orrery.server.branches.connection import RunCallFailed, RunLost
 from orrery.server.branches.run_manager import RunManager

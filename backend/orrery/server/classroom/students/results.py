@@ -13,7 +13,7 @@ from pathlib import Path
 
 from orrery.records.base import Model
 from orrery.records.student_work import ReplayCheck
-from orrery.runner.damage import copy_of, read_copy, read_intact, write_twice
+from orrery.runner.storage.damage import copy_of, read_copy, read_intact, write_twice
 from orrery.system.files import remove_file
 from orrery.teaching.exercises.hand_in import HandedAttempt
 from orrery.teaching.exercises.progress import AttemptProgress

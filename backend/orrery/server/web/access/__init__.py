@@ -10,7 +10,6 @@ locks         which branches a person may see, and what an exam or an exercise k
 guard         checks each request with hosts, people, locks and the table in `orrery.server.web.routes`
 log           who did what
 secret_values who may share a run with the values of its Secrets
-routes        what the page asks about people: roles, a branch of one's own, the presenter's view, the QR code
 
 With `orrery serve --class` there are three roles. The *presenter* may do everything. A *participant* acts only in
 branches of their own. A *viewer* looks at everything, and becomes a participant by making a branch.

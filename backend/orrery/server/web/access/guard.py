@@ -20,7 +20,7 @@ from orrery.server.web.access.locks import Locks
 from orrery.server.web.access.log import is_logged, note, outline_of_body
 from orrery.server.web.access.people import MAX_SOCKETS, ClassRole, People, Person
 from orrery.server.web.access.public_url import is_https, proxy_of, public_url_of
-from orrery.server.web.api.forwarding import response_of
+from orrery.server.web.errors import response_of
 from orrery.server.web.routes import Need, RouteRule, route_of
 
 SAFE_METHODS = ("GET", "HEAD", "OPTIONS")

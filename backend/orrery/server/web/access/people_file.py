@@ -7,7 +7,7 @@ from pathlib import Path
 from time import time
 
 from orrery.records.base import Model
-from orrery.runner.damage import copy_of, keep_original, read_copy, read_intact, write_twice
+from orrery.runner.storage.damage import copy_of, keep_original, read_copy, read_intact, write_twice
 from orrery.system.files import remove_file
 
 KEPT_S = 24 * 3600.0  # a crash that is longer ago belongs to another class

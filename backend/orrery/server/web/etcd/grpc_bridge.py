@@ -1,5 +1,5 @@
 """gRPC: a client's requests are passed on to the run, and the simulated member's answers back
-(`orrery.runner.etcd_requests`).
+(`orrery.runner.clients.etcd_requests`).
 """
 
 import asyncio

@@ -13,9 +13,9 @@ from pydantic_core import core_schema
 from orrery import __version__
 from orrery.records.actions import ErrorReply
 from orrery.records.locks import PICTURES, WHOLE_RUN, WHY, Lock
+from orrery.runner.api.routes import parameters_model
 from orrery.runner.contents import Content
 from orrery.runner.refusals import JSON
-from orrery.runner.routes import parameters_model
 from orrery.server.web.openapi.handlers import Handler, handlers_of
 from orrery.server.web.routes import ROUTES, Need, RouteRule, RouteScope
 

@@ -9,10 +9,10 @@ from starlette.routing import Mount, Route, WebSocketRoute
 
 from orrery.runner.api import GENERAL_ROUTES
 from orrery.runner.api import ROUTES as RUN_ROUTES
+from orrery.runner.api.routes import signature_of
 from orrery.runner.contents import Content, declared
-from orrery.runner.live_run import LiveRun
+from orrery.runner.process.live_run import LiveRun
 from orrery.runner.refusals import HttpReply
-from orrery.runner.routes import signature_of
 from orrery.server.web.openapi.docstrings import Description, description_of
 
 CATCH_ALL = "/api/{path}"

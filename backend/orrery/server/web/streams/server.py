@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Iterator, MutableMapping
 from typing import Any, Protocol
 
 from orrery.machinery.encoding.streams import ERROR
-from orrery.runner.kubernetes_requests import encoded, failure
+from orrery.runner.clients.kubernetes_requests import encoded, failure
 from orrery.server.branches.connection import RunCall, RunCallFailed, RunLost
 from orrery.server.web.headers import packed
 from orrery.server.web.streams.channels import PROTOCOLS, CommandChannels
