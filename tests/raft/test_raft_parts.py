@@ -250,7 +250,7 @@ def test_the_checkers_remember_only_the_newest_entries() -> None:
     for entry in entries(1, 9):
         checkers.saw_applied("a", entry)
     checkers.saw_log("a", entries(1, 9))
-    assert [bool(checkers.saw_applied("b", (index, 1, "y"))) for index in (6, 7)] == [False, True]
+    assert [bool(checkers.saw_applied("b", (index, 1, "y"))) for index in (7, 6)] == [True, False]
     for index, remembered in ((4, True), (3, False)):
         found = checkers.saw_restart("b", [(index - 1, 1, "x"), (index, 1, "y")], first_index=index - 1)
         assert bool(found) == remembered

@@ -74,12 +74,16 @@ def test_git_for_windows_keeps_the_line_endings(tmp_path):
     assert [file for file in files if b"\r" in (tmp_path / file).read_bytes()] == []
 
 
-def test_the_release_hash_ignores_line_endings_and_hidden_files(tmp_path, monkeypatch):
+def test_the_release_hash_covers_the_catalogue_but_not_line_endings_and_hidden_files(tmp_path, monkeypatch):
     def hash_with(name, source):
         (tmp_path / "run" / name).write_bytes(source)
         return release._hash_of(["run"], release.SOURCE)
 
     (tmp_path / "run").mkdir()
     monkeypatch.setattr(release, "HOME", tmp_path)
+    (tmp_path / "translations").mkdir()
+    (tmp_path / release.CATALOGUE).write_text('msgid "up"')
     plain = hash_with("a.py", b"a = 1\n")
     assert plain == hash_with("a.py", b"a = 1\r\n") == hash_with("._a.py", b"Finder") != hash_with("a.py", b"a = 2\n")
+    (tmp_path / release.CATALOGUE).write_text('msgid "down"')
+    assert hash_with("a.py", b"a = 1\n") != plain

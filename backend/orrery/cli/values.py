@@ -14,6 +14,7 @@ MAX_SPAN_NS = 2**53 - 1
 HOUR = 3600 * SECOND
 SEED = click.IntRange(0, MAX_SEED)
 PORT = click.IntRange(1, 65535)
+SEED.name = PORT.name = "integer"  # errors would say "not a valid integer range"
 
 if TYPE_CHECKING:
     from orrery.server.web.access.public_url import PublicUrl
@@ -92,7 +93,11 @@ class EtcdPorts(ParamType):
             return value
         if value.strip().lower() == "off":
             return ()
-        ports = [PORT.convert(word, param, ctx) for word in value.split(",")]
+        try:
+            ports = [PORT.convert(word, param, ctx) for word in value.split(",")]
+        except click.BadParameter:
+            self.fail(f"'{value}' is not 'off', a port from 1 to 65535, or a comma-separated list of ports.",
+                      param, ctx)
         if len(ports) == 1:
             ports = [port for port in range(ports[0], ports[0] + self.most) if port <= 65535]
         if len(set(ports)) < len(ports) or len(ports) > self.most:
