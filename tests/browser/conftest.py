@@ -30,19 +30,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "needs_server(reason): it has no second, long case on a static site")
-    config.addinivalue_line("markers", "site_sample: its case on a server is the long one, not that on a static site")
-
-
-def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    """A test runs against a server, and among the long tests again against a static site."""
-    marks = {mark.name for mark in metafunc.definition.iter_markers()}
-    long = pytest.mark.long(is_sample=True)
-    for name in ("shared_server", "own_address"):
-        if name in metafunc.fixturenames and "needs_server" not in marks:
-            usual, other = ("site", "server") if "site_sample" in marks else ("server", "site")
-            second = pytest.param(other, marks=() if "long" in marks else long)
-            metafunc.parametrize(name, [usual, second], indirect=True, scope="function")
+    config.addinivalue_line("markers", "on_site: its `stage` shows a static site instead of a server")
 
 
 @pytest.fixture(scope="package")
@@ -125,17 +113,14 @@ def site(shared_site: SharedSite) -> Iterator[SharedSite]:
 @pytest.fixture
 def shared_server(request: pytest.FixtureRequest) -> PageApi:
     """The server that tests share, or the static site in its place."""
-    return request.getfixturevalue("site" if getattr(request, "param", "") == "site" else "live_server")
+    return request.getfixturevalue("site" if request.node.get_closest_marker("on_site") else "live_server")
 
 
 @pytest.fixture
-def own_address(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
-    """For a test that cannot share: the address of a new server, or that of the site."""
-    if getattr(request, "param", "") == "site":
-        yield request.getfixturevalue("site_address")
-    else:
-        with closing(LiveServer(tmp_path, "--no-data")) as server:
-            yield f"{server.address}/"
+def own_address(tmp_path: Path) -> Iterator[str]:
+    """For a test that cannot share: the address of a new server."""
+    with closing(LiveServer(tmp_path, "--no-data")) as server:
+        yield f"{server.address}/"
 
 
 @pytest.fixture(autouse=True)

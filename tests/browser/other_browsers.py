@@ -20,7 +20,7 @@ from websockets.sync.client import connect
 from orrery.bench.ports import free_port
 
 WIDTH, HEIGHT = 1280, 800
-ENTER = "\ue007"
+ENTER, END = "\ue007", "\ue010"
 
 
 class Window(NamedTuple):
@@ -42,7 +42,10 @@ class Window(NamedTuple):
         self.perform([{"type": "pointer", "id": "mouse", "actions": [move, *presses]}])
 
     def type_line(self, line: str) -> None:
-        presses = [{"type": kind, "value": key} for key in line + ENTER for kind in ("keyDown", "keyUp")]
+        self.press(line + ENTER)
+
+    def press(self, keys: str) -> None:
+        presses = [{"type": kind, "value": key} for key in keys for kind in ("keyDown", "keyUp")]
         self.perform([{"type": "key", "id": "keyboard", "actions": presses}])
 
 

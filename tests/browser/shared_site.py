@@ -105,7 +105,7 @@ class SharedSite(PageApi):
     def lend_worker(self, page: Page) -> None:
         page.add_init_script(f"({BORROW_WORKER})({json.dumps(self._relay('borrow'))})")
 
-    def ask(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, Any]:
+    def ask_for_bytes(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, bytes]:
         assert headers.keys() <= {"content-type"}, "a site's requests have no headers"
         replies: queue.Queue[Message] = queue.Queue()
         with self._borrow(replies.put) as send:
@@ -114,7 +114,7 @@ class SharedSite(PageApi):
                 reply = replies.get(timeout=HANG_S)
             except queue.Empty:
                 raise AssertionError(f"the worker does not answer {path}: {self._problems}") from None
-        return reply["status"], json.loads(base64.b64decode(reply["body"]))
+        return reply["status"], base64.b64decode(reply["body"])
 
     def close(self) -> None:
         self._stop()

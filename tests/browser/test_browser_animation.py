@@ -62,7 +62,6 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
     stage.expect(lambda: stage.violations() == [])
 
 
-@pytest.mark.needs_server("it reads what the page sends")
 def test_only_views_with_travelling_messages_slow_commands_down(stage):
     told = []
     stage.page.on("websocket", lambda socket: socket.on("framesent", lambda frame: told.append(json.loads(frame))))

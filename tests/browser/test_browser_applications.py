@@ -85,7 +85,6 @@ def test_applications_are_drawn_in_full_or_as_cards_that_open(stage: Stage) -> N
 
 
 @pytest.mark.long
-@pytest.mark.needs_server("a site draws the same view")
 def test_the_shop_is_opened_in_the_colours_of_the_map_and_holds_still_during_a_rollout(stage: Stage) -> None:
     page, picture = stage.page, stage.part("applications")
     page.emulate_media(reduced_motion="reduce")

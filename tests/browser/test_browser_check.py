@@ -84,7 +84,7 @@ def test_a_cell_plays_its_failure(stage):
     stage.wait("the outage's story has ended", lambda: "cart came back after 5 min" in stage.shown("narration"))
 
 
-@pytest.mark.site_sample
+@pytest.mark.on_site
 def test_a_file_that_cannot_be_read_is_named_with_its_line(stage):
     sent = requests_of(stage)
     drop(stage, "kind: plum-orchard\nspec: [\n")
@@ -102,7 +102,6 @@ def test_an_object_that_is_not_checked_is_counted_and_listed(stage):
     assert stage.violations("main") == []
 
 
-@pytest.mark.needs_server("a site can always run checks")
 def test_a_server_that_cannot_check_says_so_before_anyone_picks_files(stage):
     view = stage.server.get("/api/access")[1] | {"check_refusal": "Use WSL."}
     stage.page.route("**/api/access*", lambda route: route.fulfill(json=view))

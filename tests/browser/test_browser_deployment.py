@@ -196,7 +196,6 @@ def test_pasted_yaml_creates_a_deployment_and_invalid_yaml_shows_an_error(stage:
 
 
 @pytest.mark.needs("kubectl")
-@pytest.mark.needs_server("a real kubectl")
 def test_a_deployment_applied_with_real_kubectl_is_shown_on_the_stage(stage: Stage, tmp_path: Path) -> None:
     stage.open()
     stage.control(action="factor", factor=4)

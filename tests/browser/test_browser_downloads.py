@@ -45,12 +45,14 @@ def sites(tmp_path):
         server.shutdown()
 
 
-@pytest.fixture
-def stage(chromium, headless, sites, own_address):
+@pytest.fixture(params=["own_address", "site_address"])
+def stage(chromium, headless, sites, request):
+    """A site's worker waits for a download in another way than a server does."""
+    address = request.getfixturevalue(request.param)
     rules = f"--host-resolver-rules=MAP * 127.0.0.1:{sites.server_port}, EXCLUDE 127.0.0.1"
     browser = launch(chromium.browser_type, headless, rules, "--no-proxy-server")
     stage = Stage(browser.new_page(ignore_https_errors=True), None, False)
-    stage.page.goto(f"{own_address}?lang=en#/terminal")
+    stage.page.goto(f"{address}?lang=en#/terminal")
     stage.wait("the prompt is shown", lambda: "root@cp-1:~#" in printed(stage))
     yield stage
     browser.close()

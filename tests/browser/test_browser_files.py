@@ -12,7 +12,7 @@ TITLE = "똠얌꿍 가게"  # its first syllable is in CP949, but not in EUC-KR
 LESSON = f"format: lesson/1\r\ntitle: {TITLE}\r\nparts: [{{title: 시작, minutes: 1, steps: [say: 안녕하세요]}}]\r\n"
 
 
-@pytest.mark.site_sample  # the worker loads the library and the codec only now
+@pytest.mark.on_site  # the worker loads the library and the codec only now
 def test_a_lesson_in_cp949_can_be_dropped(stage: Stage) -> None:
     stage.open()
     data = stage.page.evaluate_handle("""bytes => {

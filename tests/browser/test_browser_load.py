@@ -48,7 +48,6 @@ def test_the_starting_page_says_when_its_server_has_stopped(chromium, starting):
     expect(page.get_by_role("heading")).to_have_text("The server has stopped")
 
 
-@pytest.mark.needs_server
 def test_the_page_says_that_the_machine_cannot_keep_up_and_pause_still_works(stage):
     stage.open()
     stage.server.real_time(1000)

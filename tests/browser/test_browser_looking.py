@@ -166,7 +166,6 @@ def test_the_timeline_shows_the_past_and_returns_to_live(stage: Stage) -> None:
     assert stage.now_ns() >= now_ns
 
 
-@pytest.mark.needs_server("it cuts the page's websocket")
 def test_a_dropped_connection_is_reopened_without_losing_changes(stage: Stage) -> None:
     lines: list[WebSocketRoute] = []
 

@@ -16,7 +16,6 @@ def open_help(stage, button="manual"):
     return opened.value
 
 
-@pytest.mark.needs_server
 def test_the_help_of_a_view_opens_its_page_in_the_chosen_theme(stage):
     stage.open()
     stage.go("sequence")
@@ -34,7 +33,6 @@ def test_the_help_of_a_view_opens_its_page_in_the_chosen_theme(stage):
     assert len(grounds) == 2
 
 
-@pytest.mark.needs_server
 def test_a_page_is_printed_without_menus_and_is_legible_in_either_theme(stage):
     stage.open()
     for theme in ("light", "dark"):
@@ -49,7 +47,6 @@ def test_a_page_is_printed_without_menus_and_is_legible_in_either_theme(stage):
         manual.close()
 
 
-@pytest.mark.needs_server
 def test_the_help_in_a_lesson_opens_its_keys(stage):
     stage.open()
     stage.page.evaluate("location.hash = '#/study/lecture'")

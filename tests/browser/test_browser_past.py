@@ -98,7 +98,6 @@ def test_a_run_opened_from_a_file_has_the_same_digest(stage: Stage, tmp_path: Pa
 
 
 @pytest.mark.long
-@pytest.mark.needs_server("real clients")
 def test_an_opened_run_accepts_clients(stage: Stage) -> None:
     stage.server.post("/api/open", {"text": json.dumps(stage.server.get("/api/run/file")[1])})
     stage.wait("the run is opened", lambda: stage.server.get("/api/branches")[1][1]["state"] == "ready")
@@ -131,7 +130,6 @@ def test_scaling_in_the_past_does_not_change_the_live_run(stage: Stage) -> None:
     assert live["object"]["spec"]["replicas"] == 3
 
 
-@pytest.mark.needs_server("it changes what the page's websocket receives")
 def test_a_branch_that_takes_long_shows_the_time_left_also_on_a_phone(stage: Stage) -> None:
     def keep_making(line: WebSocketRoute) -> None:
         def pass_on(text: str | bytes) -> None:
@@ -155,7 +153,6 @@ def test_a_branch_that_takes_long_shows_the_time_left_also_on_a_phone(stage: Sta
 
 
 @pytest.mark.long
-@pytest.mark.needs_server("only processes have checkpoints")
 def test_an_action_in_the_recent_past_does_not_repeat_the_whole_run(stage: Stage) -> None:
     stage.open()
     processes = ServerProcesses(SimpleNamespace(process=stage.server.process.pid))

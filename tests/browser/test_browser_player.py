@@ -22,7 +22,6 @@ def held(page, address):
 
 
 @pytest.mark.long
-@pytest.mark.needs_server("it holds back the server's answers")
 def test_a_step_is_scrubbed_and_repeated_and_keys_wait_for_its_terminal(stage):
     page, scene = stage.page, stage.part("scene")
     copies = held(page, "**/api/lesson/copy")

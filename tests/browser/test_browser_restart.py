@@ -82,7 +82,6 @@ def test_a_blocked_drain_can_be_stopped_after_the_server_was_killed(chromium: Br
 
 
 @pytest.mark.needs("pgrep")
-@pytest.mark.needs_server("it stops the processes of runs")
 def test_the_page_says_that_a_run_does_not_answer(stage: Stage) -> None:
     stage.open()
     first = _children(stage.server.process.pid)

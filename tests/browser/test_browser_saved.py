@@ -6,7 +6,9 @@ from pathlib import Path
 
 import pytest
 from browser_stage import Stage
+from other_browsers import END, firefox, webkit
 from playwright.sync_api import Browser
+from saved_files import opened, save
 from waiting import until
 
 import classroom
@@ -14,6 +16,7 @@ from orrery.teaching.scenes import SCENES
 
 pytestmark = pytest.mark.integration
 
+CLOCK = "Number(document.querySelector('[data-testid=clock]')?.dataset.ns ?? 0)"
 MARKUP = "</script><img src=x onerror=alert(1)><!--"
 POD = json.dumps({
     "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "solo", "annotations": {"note": MARKUP}},
@@ -52,24 +55,6 @@ parts:
 """
 
 
-def save(stage: Stage, button: str, folder: Path) -> Path:
-    with stage.page.expect_download() as saved:
-        stage.part(button).click()
-    saved.value.save_as(folder / "saved.html")
-    return folder / "saved.html"
-
-
-def opened(chromium: Browser, file: Path, *, held: bool = False) -> Stage:
-    context = chromium.new_context(locale="en-US", offline=True, viewport={"width": 1280, "height": 720})
-    stage = Stage(context.new_page(), None, False)
-    context.on("request", lambda asked: asked.url.startswith((file.as_uri(), "data:", "blob:")) or stage.errors.append(
-        asked.url))
-    if held:
-        stage.time.hold()
-    stage.page.goto(file.as_uri())
-    return stage
-
-
 def test_a_run_plays_from_its_file_and_can_be_inspected(stage: Stage, chromium: Browser, tmp_path: Path) -> None:
     stage.open()
     stage.server.real_time(5)
@@ -89,11 +74,8 @@ def test_a_run_plays_from_its_file_and_can_be_inspected(stage: Stage, chromium: 
     file.page.keyboard.press("End")
     file.go("stage")
     file.part("pod-solo").click()
-    file.expect(lambda: "scheduler" in file.shown("why").lower())
     file.part("object-yaml").locator("summary").click()
     file.expect(lambda: MARKUP in file.shown("object-yaml"))
-    file.page.keyboard.press("l")
-    file.expect(lambda: "왜" in file.shown("why"))
     file.page.evaluate("(id) => location.hash = `#/stage?event=${id}`", message["event"])
     file.expect(lambda: MARKUP in file.shown("inspector-body"))
     file.expect(lambda: not any(file.part(name).is_visible() for name in ("run-deployment", "faults", "view-terminal")))
@@ -109,6 +91,27 @@ def test_a_run_plays_from_its_file_and_can_be_inspected(stage: Stage, chromium: 
 
     (tmp_path / "cut.html").write_bytes(path.read_bytes()[:-5000])
     opened(chromium, tmp_path / "cut.html").page.get_by_text("This file cannot be read").wait_for()
+
+
+def test_firefox_and_webkit_play_a_saved_run_from_the_disk(stage: Stage, tmp_path: Path) -> None:
+    stage.open()
+    assert stage.server.post("/api/apply", {"text": POD})[0] == 200
+    stage.advance_until("the Pod runs", lambda: stage.run_all("solo", 1), 3)
+    stage.pause()
+    stage.part("share").click()
+    path = save(stage, "share-page", tmp_path)
+    stage.page.close()
+    for browser in (firefox, webkit):
+        (folder := tmp_path / browser.__name__).mkdir()
+        with browser(folder) as window:
+            window.open(path.as_uri())
+            began_ns = window.wait(CLOCK)
+            window.wait(f"{CLOCK} > {began_ns}")
+            window.press(END)
+            window.read("location.hash = '#/stage'")
+            window.wait("document.querySelector('[data-testid=pod-solo]')?.innerText.includes('Running')")
+            window.click("[data-testid=pod-solo]")
+            window.wait("/scheduler/i.test(document.querySelector('[data-testid=why]')?.innerText)")
 
 
 @pytest.mark.long

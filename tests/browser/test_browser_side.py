@@ -22,7 +22,7 @@ def test_the_inspector_is_beside_the_view_and_explains_the_component(stage: Stag
     stage.wait("the inspector is closed", lambda: stage.part("inspector").count() == 0)
 
 
-@pytest.mark.site_sample
+@pytest.mark.on_site
 def test_a_worker_is_cordoned_and_uncordoned_from_its_menu(stage: Stage) -> None:
     stage.open()
     stage.server.real_time(5)

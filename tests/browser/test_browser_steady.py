@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-pytestmark = [pytest.mark.integration, pytest.mark.needs_server("a site draws the same map")]
+pytestmark = pytest.mark.integration
 
 # Notes in every frame what has moved or gone.
 WATCH = """() => {

@@ -50,7 +50,6 @@ def test_a_clicker_steps_through_a_story_and_a_click_in_an_earlier_step_branches
 
 
 @pytest.mark.long
-@pytest.mark.needs_server("it adds the shop through the server's route")
 @pytest.mark.parametrize(("language", "rate"), [("en", 20), ("ko", 12)])
 @pytest.mark.parametrize(("click", "most_s"), [("first-pod", 35), ("first-leader", 35), ("first-crash", 60)])
 def test_each_sentence_is_heard_once_and_stays_long_enough(stage, language, rate, click, most_s):

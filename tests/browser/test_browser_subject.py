@@ -4,7 +4,7 @@ import pytest
 from scene_frames import MEASURES
 from test_browser_steady import WATCH
 
-pytestmark = [pytest.mark.integration, pytest.mark.needs_server("a site draws the same map")]
+pytestmark = pytest.mark.integration
 
 SIZES = ((1280, 720), (1920, 1080), (390, 844))
 # The parts of the subject and of the narration that something else lies on.

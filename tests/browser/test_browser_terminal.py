@@ -103,7 +103,6 @@ def open_terminal_in_the_past(stage: Stage) -> None:
 
 
 @pytest.mark.long
-@pytest.mark.needs_server("it holds back the server's answer")
 def test_a_line_typed_while_the_branch_is_being_made_runs_there_too(stage: Stage) -> None:
     open_terminal_in_the_past(stage)
     forks = []

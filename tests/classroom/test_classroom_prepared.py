@@ -84,7 +84,9 @@ def test_the_key_follows_seed_steps_files_and_code_but_not_notes(tmp_path, monke
     home = tmp_path / "orrery"
     monkeypatch.setattr(release, "HOME", home)
     try:
-        for name in ("teaching/__init__.py", "teaching/fields.txt", "runner/__init__.py", "server/__init__.py"):
+        for name in (
+            release.CATALOGUE, "teaching/__init__.py", "teaching/fields.txt", "runner/__init__.py", "server/__init__.py"
+        ):
             (home / name).parent.mkdir(parents=True, exist_ok=True)
             (home / name).write_text(name)
             release.recording_release.cache_clear()

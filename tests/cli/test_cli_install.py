@@ -58,7 +58,8 @@ def test_an_installers_failure_has_a_remedy_for_powershell(tool, output, remedy,
 
 def copy_installers(folder):
     for name in ("start.py", "hatch_build.py", "Makefile", "pyproject.toml", "requirements/run.txt", ".python-version",
-                 "frontend/package.json", "backend/orrery/machinery/extract.py"):
+                 "frontend/package.json", "backend/orrery/machinery/extract.py",
+                 "backend/orrery/translations/ko.po"):
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, folder / name)
 

@@ -32,8 +32,12 @@ class PageApi(ABC):
     address: str
 
     @abstractmethod
-    def ask(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, Any]:
+    def ask_for_bytes(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, bytes]:
         """(status, answer)"""
+
+    def ask(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, Any]:
+        status, answer = self.ask_for_bytes(method, path, body, headers)
+        return status, json.loads(answer)
 
     def post(self, path: str, body: object, **headers: str) -> tuple[int, Any]:
         return self.ask("POST", path, json.dumps(body), {"content-type": "application/json", **headers})
@@ -120,13 +124,13 @@ class LiveServer(PageApi):
     def cli(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return run_orrery(*arguments, env=self._environment)
 
-    def ask(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, Any]:
+    def ask_for_bytes(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, bytes]:
         request = urllib.request.Request(f"{self.address}{path}", body.encode() or None, headers, method=method)
         try:
             with urllib.request.urlopen(request, timeout=HANG_S) as response:
-                return response.status, json.loads(response.read())
+                return response.status, response.read()
         except urllib.error.HTTPError as error:
-            return error.code, json.loads(error.read())
+            return error.code, error.read()
 
     def close(self) -> None:
         self.process.terminate()

@@ -11,6 +11,7 @@ from real_tools import FOLDER, USUAL_VERSION
 
 PACKAGES = {
     "WebKitWebDriver": "webkit2gtk-driver", "column": "bsdextrautils", "envsubst": "gettext-base", "pgrep": "procps",
+    "ip": "iproute2", "zbarimg": "zbar-tools",
     "promtool": "prometheus", "xvfb-run": "xvfb", "kubectl": "kubernetes-client", "etcd": "etcd-server",
     "etcdctl": "etcd-client", "x86_64-w64-mingw32-ld": "binutils-mingw-w64-x86-64",
 }
