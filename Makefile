@@ -108,13 +108,12 @@ bench-browser: $(VENV)/dev.stamp browser ## measure the page, lessons and a stat
 bench-scheduler: $(VENV)/dev.stamp ## run kube-scheduler's own benchmark workloads (ARGS="--check" fails if they are slower than required)
 	$(BIN)/orrery bench scheduler $(ARGS)
 
-chaos: $(VENV)/dev.stamp ## test individual components and whole clusters under random faults (SEEDS=20000)
-	$(BIN)/orrery chaos --profile raft --seeds $(or $(SEEDS),20000) $(ARGS)
-	$(BIN)/orrery chaos --profile etcd --seeds $$(( $(or $(SEEDS),20000) / 20 + 1 )) $(ARGS)
-	$(BIN)/orrery chaos --profile scheduler --seeds $(or $(SEEDS),20000) $(ARGS)
-	$(BIN)/orrery chaos --profile api --seeds $$(( $(or $(SEEDS),20000) / 100 + 1 )) $(ARGS)
-	$(BIN)/orrery chaos --profile cluster --seeds $$(( $(or $(SEEDS),20000) / 200 + 1 )) $(ARGS)
-	$(BIN)/orrery chaos --profile diagnosis --seeds $$(( $(or $(SEEDS),20000) / 200 + 1 )) $(ARGS)
+PROFILES ?= $(shell $(PY) -c 'from orrery.chaos.profiles import PROFILES; print(*PROFILES)')
+
+chaos: $(VENV)/dev.stamp ## search for bugs with fresh seeds (MINUTES=5 for each of the PROFILES="raft recovery")
+	status=0; for profile in $(PROFILES); do \
+	    $(BIN)/orrery chaos --profile $$profile --first $$(date +%s) --minutes $(or $(MINUTES),5) $(ARGS) || status=1; \
+	done; exit $$status
 
 fuzz: $(VENV)/dev.stamp ## feed our own parsers with changed examples, on Linux (ARGS="--seconds 300 jq awk")
 	$(PY) tests/parsers/fuzz.py $(ARGS)

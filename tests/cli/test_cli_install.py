@@ -104,7 +104,7 @@ def test_make_replaces_an_environment_of_an_older_python(tmp_path):
 
 @pytest.mark.parametrize("name", [
     "Dockerfile", "README.md", "README.ko.md", "hatch_build.py", "pyproject.toml", "docs/start/install.md",
-    ".github/workflows/long-tests.yml",
+    ".github/workflows/long-tests.yml", ".github/workflows/searches.yml",
 ])
 def test_a_file_that_names_a_python_names_the_one_in_use(name):
     named = re.findall(r"(?i)python[ :@.=>\"]+(3\.\d+)", (ROOT / name).read_text())
