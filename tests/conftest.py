@@ -2,6 +2,7 @@
 
 import gc
 import logging
+import os
 import signal
 import sys
 from collections.abc import Iterator
@@ -91,6 +92,14 @@ def _the_users_data_folder_is_not_used(tmp_path_factory: pytest.TempPathFactory)
     """`orrery grade` would find the key of a class that the developer has taught."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("data-home")))
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _all_test_processes_share_recordings(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    own = tmp_path_factory.getbasetemp()
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("ORRERY_TEST_RECORDINGS", str(own.parent if "PYTEST_XDIST_WORKER" in os.environ else own))
         yield
 
 

@@ -4,8 +4,12 @@
 """
 
 import pytest
-from own_applications import OUTAGES, causes_in, checked, fixed_objects, has_its_cause, outage
+from own_applications import OUTAGES, checked, fixed_objects, has_its_cause, outage, prepared
 from samples import one_of
+
+from orrery.check.copiers import LocalCopier
+from orrery.check.pipeline import check
+from orrery.check.plan import CheckOptions
 
 pytestmark = pytest.mark.integration
 
@@ -22,10 +26,30 @@ def test_there_are_thirty_and_few_are_missed():
     assert len(MISSED) <= 3 and {*MISSED} <= {*NAMES}
 
 
+class Found(Exception):
+    """Ends a check that has found what it should."""
+
+
+def placements_until_found(case):
+    """Return how many placements the check needs to find the cause, or None if three do not suffice."""
+
+    def stop_if_found(report):
+        if has_its_cause(case, report):
+            raise Found(report.placements)
+
+    try:
+        application = prepared(*case["objects"], nodes=case.get("cluster"))
+        check(application, CheckOptions(placements=3, fixes=0), LocalCopier(2), on_placement=stop_if_found)
+    except Found as found:
+        return found.args[0]
+    return None
+
+
 @pytest.mark.parametrize("name", one_of(sorted(NAMES, key=MISSED.__contains__)))
 def test_the_broken_input_gets_its_cause_and_the_fixed_one_does_not(name):
     case = outage(name)
-    broken = checked(*case["objects"], nodes=case.get("cluster"), placements=3)
-    assert has_its_cause(case, broken) == (name not in MISSED), causes_in(broken)
-    fixed = checked(*fixed_objects(case), nodes=case.get("fixedCluster") or case.get("cluster"), placements=3)
+    placements = placements_until_found(case)
+    assert (placements is None) == (name in MISSED)
+    nodes = case.get("fixedCluster") or case.get("cluster")
+    fixed = checked(*fixed_objects(case), nodes=nodes, placements=placements or 1)
     assert fixed.workloads and not has_its_cause(case, fixed)

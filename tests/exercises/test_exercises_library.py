@@ -2,7 +2,6 @@
 
 import re
 from collections import Counter
-from itertools import product
 
 import pytest
 from exercise_lab import mistakes_in
@@ -52,17 +51,18 @@ def test_it_is_complete_in_both_languages(name):
         assert is_only_values or (isinstance(text, Translations) and text.en and re.search("[가-힣]", text.ko)), key
 
 
-@pytest.mark.integration
-@pytest.mark.parametrize("name", one_in(5, exercise_names()))
-def test_its_first_solution_passes(name):
-    assert mistakes_in(built_in_exercise(name), 1, "solutions[0]") == []
+def variants_of(name):
+    return range(1, max(map(len, built_in_exercise(name).variants.values()), default=1) + 1)
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize(("name", "seed"), one_in(30, product(exercise_names(), (2, 3)), is_row=True))
-def test_solutions_pass_and_waiting_and_cheats_fail(name, seed):
+@pytest.mark.parametrize(
+    ("name", "variant"),
+    one_in(5, [(name, variant) for name in exercise_names() for variant in variants_of(name)], is_row=True),
+)
+def test_solutions_pass_and_waiting_and_cheats_fail(name, variant):
     exercise = built_in_exercise(name)
-    assert mistakes_in(exercise, checked_seeds(exercise, range(1, seed + 1))[-1]) == []
+    assert mistakes_in(exercise, checked_seeds(exercise, range(1, variant + 1))[-1]) == []
 
 
 def test_the_practice_exam_fits_its_time():
@@ -88,11 +88,6 @@ def test_a_debrief_leaves_out_the_start_of_the_cluster():
     play(run, exercise.solutions[0], "solution", exercise.within_ns)
     story = run.attempt.record().debrief.model_dump_json(include={"fault"})
     assert "stored NetworkPolicy" in story and "coredns" not in story
-
-
-@pytest.mark.integration
-def test_least_privilege_fails_when_anybody_else_gains_rights():
-    assert mistakes_in(built_in_exercise("least-privilege"), 1, "cheats") == []
 
 
 @pytest.mark.integration

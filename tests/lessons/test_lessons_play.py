@@ -9,7 +9,7 @@ from apart import apart
 from click.testing import CliRunner
 from korean_terms import OTHER_WORDS
 
-from orrery.chaos.scenes.profile import USUAL_SEED
+from orrery.chaos.content.profile import USUAL_SEED
 from orrery.cli.commands.lesson import command
 from orrery.cluster import default_config
 from orrery.records.scenes import SceneProgress

@@ -2,23 +2,19 @@
 
 import re
 from dataclasses import replace
-from functools import cache
 from pathlib import Path
 
 import pytest
 from apart import apart
-from samples import one_in
+from scene_recordings import default_cluster, recording_of
 from terminal_client import default_run
 
-from orrery.apiserver import RequestAuthorized
-from orrery.cluster import default_config, parse
+from orrery.cluster import parse
 from orrery.kernel import SECOND, LocalizedText, localized
 from orrery.kernel.faults import FAULTS, Fault
 from orrery.machinery.objects import dig, pod_is_ready
 from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS, NODES, PODS
-from orrery.records.interiors import HandshakePart, InteriorRecord, RequestPart
-from orrery.records.scenes import SceneFocus, SceneRecord
-from orrery.records.texts import all_text
+from orrery.records.scenes import SceneRecord
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import (
     MERGED,
@@ -29,7 +25,6 @@ from orrery.teaching.scenes import (
     api,
     is_free,
     manifests,
-    play_paced,
     run_headless,
     state,
 )
@@ -39,8 +34,6 @@ from orrery.teaching.scenes.scene import Do, Expect, Say, Step, Wait
 from orrery.teaching.scenes.scene_actions import left_by_scenes
 
 HANGUL = re.compile("[가-힣]")
-VIEWS = re.findall(r"'(\w+)'", re.search(  # type: ignore[union-attr]
-    r"VIEWS = \[(.*?)\]", Path("frontend/src/state/route.svelte.ts").read_text(), re.DOTALL)[1])
 # The concepts that have a place in the request pipeline, and what their scene must show there.
 IN_THE_PIPELINE = {
     "API-11": "TLS 1.3",
@@ -96,92 +89,22 @@ ON_THE_STAGE = {
     "RT-12": ("writer", "mounts", '"/data":true'),
     "RT-13": ("careful", "security", r'"uid":0,"gid":0,"groups":\[2000'),
 }
-CARDS = tuple(name for name, _, _ in ON_THE_STAGE.values())
-
-
-class FocusChecker:
-    """Checks that a caption has a picture, and that its subjects exist. Notes what the cards of the cluster say."""
-
-    def __init__(self, run: Simulation) -> None:
-        self.run = run
-        self.count = 0
-        self.steps: dict[str, str] = {}  # of the request pipeline, with the reasons of the marked requests
-        self.cards: list[tuple[str, str]] = []  # the name of a Pod or component, and its records
-
-    def __call__(self, focus: SceneFocus | None) -> None:
-        assert focus is not None, "a caption without a picture"
-        self.count += 1
-        self.run.store.settle()
-        view = focus.view.partition("/")[0]
-        assert view in ("", *VIEWS)
-        assert view != "pictures" or (focus.figure is not None and focus.figure.panels), "a picture without a figure"
-        for mark in (*focus.marks, *filter(None, [focus.open])):
-            kind, _, name = mark.partition(":")
-            if kind == "step":
-                self.steps[name] = self.steps.get(name, "") + self._reasons(focus, name)
-            if kind in ("host", "component") and view != "pictures":
-                assert (f"host/{name}" if kind == "host" else name) in self.run.store.records, f"{mark} does not exist"
-        self._note_cards()
-
-    def _interiors(self) -> list[InteriorRecord]:
-        return [record for record in self.run.store.records.values() if isinstance(record, InteriorRecord)]
-
-    def _note_cards(self) -> None:
-        """A card shows its own records, and that of a Pod also those of its sandbox and its program."""
-        interiors = self._interiors()
-        for record in self.run.store.records.values():
-            if record.type in ("pod", "component") and record.name.startswith(CARDS):
-                process = f"{getattr(record, 'node', '')}/{record.name}"
-                parts = [
-                    each.part for each in interiors if each.of in (record.id, process)
-                    or (each.part.kind == "sandbox" and f"pod/{each.part.uid}" == record.id)
-                ]
-                self.cards.append((record.name, " ".join(each.model_dump_json() for each in (record, *parts))))
-
-    def has_shown(self, name: str, pattern: str) -> bool:
-        return any(found.startswith(name) and re.search(pattern, text) for found, text in self.cards)
-
-    def _reasons(self, focus: SceneFocus, step: str) -> str:
-        """What the API servers say at a step: about the marked requests, or about their handshakes."""
-        requests = self.run.projections.recent.of(RequestAuthorized)
-        marked = [request for request in requests if f"request:{request.id}" in focus.marks]
-        found = [str(each.reason) for request in marked for each in request.stages if each.stage == step]
-        parts = [record.part for record in self._interiors()]
-        shown = [each for each in parts if isinstance(each, RequestPart) and f"request:{each.event}" in focus.marks]
-        found += [all_text(each.reason) for part in shown for each in part.stages if each.stage == step]
-        if step == "TLS":
-            found += [f"{one.version} {one.client} {one.refused}" for one in parts if isinstance(one, HandshakePart)]
-        return " ".join(found)
-
-
-@cache
-def booted(seed: int = SEED) -> Simulation:
-    """The default cluster, for tests that play on a copy of it."""
-    return Simulation(seed, default_config())
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("scene_id", one_in(5, SCENES))
+@pytest.mark.parametrize("scene_id", SCENES)
 def test_a_scene_plays_at_the_pages_pace_and_shows_what_it_describes(scene_id: str) -> None:
-    scene, usual = SCENES[scene_id], booted()
-
-    def play() -> None:
-        config = scene.config() if scene.config is not None else usual.config
-        run = usual if config == usual.config else Simulation(SEED, config)
-        shown = FocusChecker(run)
-        performance = play_paced(scene, run, shown)
-        assert performance.failure == ""
-        assert SHORTEST_S <= performance.seconds <= LONGEST_S
-        assert shown.count == scene.captions >= 2
-        for entry in ATLAS.values():
-            if entry.scene == scene_id and entry.step:
-                assert IN_THE_PIPELINE[entry.id] in shown.steps[entry.step], entry.id
-            if entry.scene == scene_id and entry.id in ON_THE_STAGE:
-                name, _, pattern = ON_THE_STAGE[entry.id]
-                assert shown.has_shown(name, pattern), entry.id
-        assert scene_id != "authorizers" or "the webhook has failed" in shown.steps["authorization"]
-
-    apart(play)
+    recording = recording_of(scene_id)
+    assert recording.failure == ""
+    assert SHORTEST_S <= recording.seconds <= LONGEST_S
+    assert len(recording.shown) == SCENES[scene_id].captions >= 2
+    for entry in ATLAS.values():
+        if entry.scene == scene_id and entry.step:
+            assert IN_THE_PIPELINE[entry.id] in recording.steps[entry.step], entry.id
+        if entry.scene == scene_id and entry.id in ON_THE_STAGE:
+            name, _, pattern = ON_THE_STAGE[entry.id]
+            assert recording.has_card(name, pattern), entry.id
+    assert scene_id != "authorizers" or "the webhook has failed" in recording.steps["authorization"]
 
 
 def test_the_concepts_of_the_request_pipeline_have_an_entry_with_a_step_that_the_page_knows() -> None:
@@ -211,7 +134,7 @@ def test_a_write_succeeds_without_one_etcd_member_through_any_api_server(request
     )
     ask = Do("ask", lambda run: api.send(run, "ask", "GET", CONFIGMAPS.path("default")))
     steps = (*[ask] * requests, *quorum_loss.steps[2:until])
-    apart(lambda: run_headless(replace(quorum_loss, steps=steps), booted()))
+    apart(lambda: run_headless(replace(quorum_loss, steps=steps), default_cluster()))
 
 
 @pytest.mark.parametrize("scene_id", SCENES)
@@ -399,7 +322,7 @@ def test_a_caption_appears_with_its_steps_and_waits_after_them() -> None:
 ])
 def test_what_a_presenter_breaks_is_repaired_before_the_scene_continues(fault: str, arguments: dict) -> None:
     def play() -> None:
-        run, wall = booted(), WallClock()
+        run, wall = default_cluster(), WallClock()
         player = ScenePlayer(SCENES["first-deployment"], run, wall.clock, presented=True)
         _play_until(player, run, wall, lambda: player.pauses_time)
         run.actions.fault(fault, **arguments)

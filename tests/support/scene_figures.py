@@ -1,23 +1,19 @@
 """What the captions of a scene show, for tests of pictures."""
 
 from collections.abc import Iterator
-from functools import cache
 
 from pydantic import BaseModel
+from scene_recordings import recording_of
 
-from orrery.cluster import default_config
 from orrery.records.base import Words
 from orrery.records.scenes import SceneFocus
-from orrery.run.simulation import Simulation
-from orrery.teaching.scenes import SCENES, run_headless
 
 
-@cache
-def shown_by(scene_id: str, seed: int = 7) -> tuple[SceneFocus, ...]:
+def shown_by(scene_id: str) -> list[SceneFocus]:
     """What each caption shows when its steps are over."""
-    scene, shown = SCENES[scene_id], []
-    run_headless(scene, Simulation(seed, (scene.config or default_config)()), shown.append)
-    return tuple(shown)
+    recording = recording_of(scene_id)
+    assert recording.failure == ""
+    return recording.shown
 
 
 def parts_of(value: object, kind: type) -> Iterator:

@@ -12,7 +12,7 @@
     recovery/   every component killed, hung and disconnected, alone and in pairs
     diagnosis/  compares what the page is told with real requests
     values/     enters boundary values through a run's HTTP API, and looks for internal errors
-    scenes/     plays the built-in scenes and lessons with other seeds
+    content/    plays the built-in scenes, lessons, chapters and exercises with other seeds
     mutants/    planted bugs by name, each with the cheapest known way to find it; `control` runs without them
     replay/     turns a failure into a run that the page can show
 

@@ -10,8 +10,8 @@ from types import ModuleType
 
 from orrery.kernel import RandomStream
 
-PROFILES = ("raft", "etcd", "scheduler", "volumes", "api", "cluster", "recovery", "diagnosis", "values", "scenes")
-WITHOUT_MEMBERS = ("scheduler", "volumes", "scenes")  # the number of members has no effect on these
+PROFILES = ("raft", "etcd", "scheduler", "volumes", "api", "cluster", "recovery", "diagnosis", "values", "content")
+WITHOUT_MEMBERS = ("scheduler", "volumes", "content")  # the number of members has no effect on these
 
 
 def profile_named(name: str) -> ModuleType:

@@ -69,7 +69,8 @@ def command(
               blamed for it, "Try again" must help, and a countdown must end with its event or be withdrawn for a reason
     values    50 boundary values per seed, in objects, forms, commands and faults. The objects live through a node's
               crash and their deletion. Nothing may raise an internal error or hang, and a new Pod must start afterwards
-    scenes    one built-in scene, or one section of a lesson, per seed. It must show what its captions say
+    content   one built-in scene, section of a lesson, chapter or exercise per seed. Captions must be true, solutions
+              must pass, and cheats must fail
 
     A failing run is repeated with fewer and fewer faults. The smallest set that still fails is printed, and the exit
     code is 1. Ctrl-C stops with a summary. The same seed gives the same run on any machine.

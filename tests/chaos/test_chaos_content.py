@@ -1,20 +1,20 @@
-"""The search that plays the built-in scenes and lessons with other seeds."""
+"""The search that plays the built-in scenes, lessons, chapters and exercises with other seeds."""
 
 from dataclasses import replace
 from functools import partial
 
 import pytest
 
+from orrery.chaos.content import profile
 from orrery.chaos.profiles import case_for
-from orrery.chaos.scenes import profile
 from orrery.teaching.scenes import SCENES
 from orrery.teaching.scenes.scene import Expect
 
 pytestmark = pytest.mark.integration
 
 
-@pytest.mark.parametrize("kind", ["scenes", "sections of lessons"])
-def test_a_seed_plays_a_scene_or_a_section(kind):
+@pytest.mark.parametrize("kind", ["scenes", "sections of lessons", "exercises"])
+def test_a_seed_plays_one_piece_of_content(kind):
     seed = next(seed for seed in range(100) if case_for(seed, profile._cases())[0] == kind)
     outcome = profile.run(seed)
     assert (outcome.broken, outcome.facts) == ((), {kind: 1})
