@@ -41,6 +41,8 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
     stage.page.emulate_media(reduced_motion=motion)
     watch(stage, 3)
     stage.apply(POD % ("web", 1))
+    stage.wait("the container starts", lambda: stage.page.evaluate("played.at(-1)?.moment") == "container")
+    stage.control(action="factor", factor=1)  # otherwise etcd's last entry is shown for less than one tick
     stage.wait("all was played", lambda: "Running" in stage.shown("etcd-entry"))
     played = stage.page.evaluate("played")
     last = {each["moment"]: each for each in played}

@@ -54,6 +54,9 @@ def answers(key, person):
         sent = body or {} if method == "POST" else None
         answer = person.http.request(method, path.format_map(in_path), params=query, json=sent)
         found.append((answer.status_code, form_of(answer.content)))
+    if method == "POST":  # later routes need a cluster that works and plays
+        person.http.post("/api/fault", json={"fault": "heal-all"}).raise_for_status()
+        person.http.post("/api/control", json={"action": "play"}).raise_for_status()
     return found
 
 

@@ -49,8 +49,7 @@ def test_a_phone_scans_the_code_follows_the_presenter_and_gets_a_branch(playwrig
     ):
         presenter = Stage(on_laptop.new_page(viewport={"width": 1280, "height": 720}, locale="en-US"), None, False)
         presenter.page.goto(private_address)
-        presenter.part("invite").click()
-        code = presenter.part("invitation").locator("img")
+        code = presenter.part("invitation").locator("img")  # the invitation opens by itself
         presenter.expect(lambda: code.evaluate("picture => picture.naturalWidth"))
         presenter.time.settle()
         presenter.page.screenshot(path=tmp_path / "projector.png")
