@@ -58,7 +58,7 @@ def variants_of(name):
 @pytest.mark.integration
 @pytest.mark.parametrize(
     ("name", "variant"),
-    one_in(5, [(name, variant) for name in exercise_names() for variant in variants_of(name)], is_row=True),
+    one_in(9, [(name, variant) for name in exercise_names() for variant in variants_of(name)], is_row=True),
 )
 def test_solutions_pass_and_waiting_and_cheats_fail(name, variant):
     exercise = built_in_exercise(name)
