@@ -93,6 +93,7 @@ def test_a_list_is_read_however_it_was_saved(encoding):
     ("학번\n0071\n", [("0071", "")]),
     ("name\nHana\nBo\n", [("Hana", "Hana"), ("Bo", "Bo")]),
     ('0071;"Kim, Hana"\n0072;O\'Neil, Bo\n', [("0071", "Kim, Hana"), ("0072", "O'Neil, Bo")]),
+    ("01;Kim, Hana\n02;Lee, Jun;late\n03;Park, Min\n", [("01", "Kim, Hana"), ("02", "Lee, Jun"), ("03", "Park, Min")]),
 ])
 def test_a_list_may_have_one_column_or_commas_in_names(text, students):
     assert read_class_list(text.encode()) == students

@@ -54,14 +54,15 @@ def label(cell: str) -> str:
 
 
 def _separator(text: str) -> str:
-    """Returns the separator that splits most rows alike. `csv.Sniffer` fails on titles and on rows of unequal length,
-    and takes the comma in "Kim, Hana" for a separator."""
+    """Returns the separator that splits most rows alike. The sniffers of `csv` and CleverCSV misread lists that
+    have titles, rows of unequal length, or names such as "Kim, Hana"."""
     def evenness(separator: str) -> tuple[int, int]:
         try:
             widths = Counter(len(row.cells) for row in _split(text, separator) if len(row.cells) > 1)
         except ValueError:
             return 0, 0
-        return max(((rows, width) for width, rows in widths.items()), default=(0, 0))
+        _, usual = max(((rows, width) for width, rows in widths.items()), default=(0, 0))
+        return sum(rows for width, rows in widths.items() if width >= usual), usual  # a row may have a remark
 
     return max("\t;,", key=lambda each: (evenness(each), each in text))
 
