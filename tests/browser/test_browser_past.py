@@ -3,11 +3,14 @@
 import json
 import re
 import zlib
+from contextlib import closing
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 from browser_stage import Stage
+from forked_orrery import AS_USERS_DO
+from live_server import LiveServer
 from playwright.sync_api import WebSocketRoute
 
 from orrery.bench.server_processes import ServerProcesses
@@ -152,8 +155,16 @@ def test_a_branch_that_takes_long_shows_the_time_left_also_on_a_phone(stage: Sta
     assert title["height"] == left["height"], "the title has one line"
 
 
+@pytest.fixture
+def real_server(tmp_path):
+    """The processes of a forked server cannot be found by their command lines."""
+    with closing(LiveServer(tmp_path, program=AS_USERS_DO)) as server:
+        yield server
+
+
 @pytest.mark.long
-def test_an_action_in_the_recent_past_does_not_repeat_the_whole_run(stage: Stage) -> None:
+def test_an_action_in_the_recent_past_does_not_repeat_the_whole_run(chromium, real_server) -> None:
+    stage = Stage(chromium.new_page(viewport={"width": 1920, "height": 1080}, locale="en-US"), real_server, False)
     stage.open()
     processes = ServerProcesses(SimpleNamespace(process=stage.server.process.pid))
     before = processes.cpu_s()
