@@ -47,8 +47,9 @@ def test_the_table_and_the_sample_have_every_component():
     assert {component for each in SAMPLE for component, _ in each.faults} == {*COMPONENTS, *ADD_ONS}
 
 
-def test_consecutive_seeds_cover_every_case():
-    assert len(set(CASES)) == 1266
+def test_consecutive_seeds_cover_every_case(capsys):
+    assert run(["chaos", "--help"]) == 0
+    assert f"Any {len(set(CASES)):,} consecutive seeds" in capsys.readouterr().out
     assert {case_for(seed, CASES[:50]) for seed in range(977, 1027)} == set(CASES[:50])
 
 

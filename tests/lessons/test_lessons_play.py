@@ -9,7 +9,6 @@ from apart import apart
 from click.testing import CliRunner
 from korean_terms import OTHER_WORDS
 
-from orrery.chaos.content.profile import USUAL_SEED
 from orrery.cli.commands.lesson import command
 from orrery.cluster import default_config
 from orrery.records.scenes import SceneProgress
@@ -20,6 +19,7 @@ from orrery.teaching.lessons.guessing import AnsweredQuestion, guessing_warnings
 from orrery.teaching.lessons.library import BUILT_IN, EXAMPLE, FILES, built_in
 from orrery.teaching.lessons.outline import Outline
 from orrery.teaching.lessons.reading import load, read
+from orrery.teaching.scenes.atlas import SEED
 
 LESSONS = {name: built_in(name) for name in BUILT_IN} | {"example": load(EXAMPLE)}
 TRIALS = {f"{name}-{at}": (name, trial) for name, file in LESSONS.items()
@@ -48,7 +48,7 @@ def booted(seed: int) -> Simulation:
 @pytest.mark.integration
 @pytest.mark.parametrize("key", TRIALS)
 def test_a_section_or_branch_plays_and_gives_one_answer(key: str) -> None:
-    seed = USUAL_SEED
+    seed = SEED
     (name, trial), usual = TRIALS[key], booted(seed)
 
     def play() -> None:

@@ -6,6 +6,8 @@ from functools import cache
 import click
 import pytest
 import translations
+from babel.messages import Message
+from click.testing import CliRunner
 from korean_terms import OTHER_WORDS, wrong_terms
 from translations import PACKAGE
 
@@ -168,6 +170,17 @@ def test_an_update_keeps_the_korean_of_a_reworded_sentence_as_a_draft(catalogue)
     draft = translations.read(catalogue).get("the node is not responding now")
     assert (draft.string, draft.fuzzy) == ("노드가 응답하지 않음", True)
     assert [kind for kind, _, _ in problems_of(catalogue)] == ["missing", "missing", "mismatched"]
+
+
+@pytest.mark.parametrize(("kind", "exit_codes"), [("missing", [0, 1]), ("unused", [1, 1]), ("mismatched", [1, 1])])
+def test_only_a_missing_entry_passes_the_check_and_none_passes_a_release(kind, exit_codes, monkeypatch) -> None:
+    for name in ("extract", "read"):
+        monkeypatch.setattr(translations, name, lambda: None)
+    monkeypatch.setattr(translations, "problems", lambda *_: [translations.Problem(kind, Message("a Pod"))])
+    results = [CliRunner().invoke(translations.command, line) for line in ("check", "check --complete")]
+    assert [each.exit_code for each in results] == exit_codes
+    assert all(f"{kind}: ko.po: 'a Pod'" in each.output for each in results)
+    assert "$(TRANSLATIONS) check --complete" in (PACKAGE.parents[1] / "Makefile").read_text().partition("\ndist:")[2]
 
 
 def test_a_sentence_that_is_not_a_literal_is_refused(tmp_path) -> None:

@@ -15,8 +15,7 @@ from orrery.teaching.lessons import checking
 from orrery.teaching.lessons.format import Exercise
 from orrery.teaching.lessons.library import BUILT_IN, built_in
 from orrery.teaching.scenes import SCENES, Scene, SceneFailed, run_headless
-
-USUAL_SEED = 7  # the tests play every section with it, and compare its answers with the right ones
+from orrery.teaching.scenes.atlas import SEED
 
 
 def run(seed: int, members: int = 0) -> SeedOutcome:
@@ -46,7 +45,7 @@ def _play_scene(scene: Scene, seed: int) -> list[str]:
 
 def _play_section(lesson: str, trial: checking.LessonTrial, seed: int) -> list[str]:
     """Play a section twice, because its questions must have the same answers with every seed."""
-    by_seed = {each: checking.play(trial, each).progress for each in dict.fromkeys((USUAL_SEED, seed))}
+    by_seed = {each: checking.play(trial, each).progress for each in dict.fromkeys((SEED, seed))}
     return [built_in(lesson).mistake(*each).sentence for each in checking.mistakes_of(trial, by_seed)]
 
 
