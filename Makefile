@@ -24,7 +24,7 @@ PYTEST   := $(BIN)/pytest --quiet -n auto --maxprocesses 8 --dist loadfile --no-
 export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
-.PHONY: help run test test-integration test-long test-python test-frontend test-browser setup check check-python \
+.PHONY: help run test test-integration test-weekly test-python test-frontend test-browser setup check check-python \
         check-frontend pythons kubectl clients fix translations types bench bench-release bench-browser bench-scheduler chaos fuzz \
         mutants mutants-random api-fuzz equivalence atlas frames film docs pictures dist lock wheels lowest browser clean
 
@@ -35,14 +35,14 @@ run: $(VENV)/run.stamp ## install dependencies, start the server with the demo s
 	$(BIN)/orrery serve --open --demo $(ARGS)
 
 test: setup ## run the unit tests and one end-to-end test of the main workflow (TESTS=tests/raft for one folder)
-	$(PYTEST) -m "not (integration or long)" $(TESTS) $(ARGS)
+	$(PYTEST) -m "not integration" $(TESTS) $(ARGS)
 
 test-integration: setup browser pythons kubectl ## run the tests that use browsers, real clients, the site or whole clusters
-	$(PYTEST) -m "integration and not long" $(TESTS) $(ARGS)
+	$(PYTEST) -m "integration and not weekly" $(TESTS) $(ARGS)
 
-# Long tests are too uneven to be dealt out by file.
-test-long: setup browser pythons kubectl ## run the long tests, which cover all content (SHARE=3 for one share)
-	$(PYTEST) --dist worksteal -m long $(if $(SHARE),--share $(SHARE)) $(TESTS) $(ARGS)
+# These are too uneven to be dealt out by file.
+test-weekly: setup browser pythons kubectl ## run the tests that CI has no time for, which tests/weekly.toml names
+	$(PYTEST) --dist worksteal -m weekly $(TESTS) $(ARGS)
 
 setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## set up for development
 
@@ -66,7 +66,7 @@ kubectl: $(VENV)/dev.stamp
 	@$(PY) tests/support/real_tools.py
 
 test-python: pythons kubectl ## run the unit and integration tests that need no browser (TESTS=tests/raft for one folder)
-	$(PYTEST) -m "not (long or vitest)" --ignore=tests/browser $(TESTS) $(ARGS)
+	$(PYTEST) -m "not (weekly or vitest)" --ignore=tests/browser $(TESTS) $(ARGS)
 
 clients: $(VENV)/dev.stamp ## test real kubectl 1.32 and 1.37, helm and Python clients against a cluster (FILES="2- 8-" for a subset)
 	$(PY) tests/clients/commands.py $(FILES)
@@ -76,7 +76,7 @@ test-frontend: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## run
 	$(NPM) run test
 
 test-browser: browser kubectl ## test the page in a real Chromium (ARGS=--screenshots saves screenshots in artifacts/)
-	$(PYTEST) -m "not long" tests/browser $(ARGS)
+	$(PYTEST) -m "not weekly" tests/browser $(ARGS)
 
 fix: setup ## fix what ruff and Prettier can fix
 	$(BIN)/ruff check --fix .

@@ -57,7 +57,7 @@ def main(arguments: list[str]) -> int:
         return run_module("orrery", "serve", "--open", *([] if has_own_cluster else ["--demo"]), *arguments)
     install([*pip_install, "--constraint", DEV_LOCK, *TEST_TOOLS], "uv")
     os.chdir(ROOT)
-    selection = "portable or not (integration or long)"
+    selection = "portable or not integration"
     return run_module("pytest", "--quiet", "-m", selection, *PORTABLE_TESTS, *arguments[1:])
 
 

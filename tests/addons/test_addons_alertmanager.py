@@ -90,7 +90,7 @@ def test_a_receiver_hears_about_changes_only(
     assert needs_update(sent, frozenset(firing), frozenset(resolved), route, 0, sends_resolved=True) is expected
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_pager_hears_when_a_kubelet_fails_and_when_it_is_back() -> None:
     terminal = small()
     terminal.simulation.actions.apply(documents("monitoring"))

@@ -43,7 +43,6 @@ def test_top_shows_the_usage_of_nodes_and_pods(terminal: TerminalClient) -> None
     assert 'podmetrics.metrics.k8s.io "default/nobody" not found' in terminal.run("kubectl top pod nobody")
 
 
-@pytest.mark.long
 def test_the_walkthrough_scales_up_under_load_and_down_five_minutes_later(terminal: TerminalClient) -> None:
     terminal.run("kubectl apply -f https://k8s.io/examples/application/php-apache.yaml")
     terminal.run("kubectl autoscale deployment php-apache --cpu=50% --min=1 --max=10")

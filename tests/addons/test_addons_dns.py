@@ -186,7 +186,6 @@ def test_replicas_follow_the_size_of_the_cluster(data: dict[str, str], count: in
     assert replicas(data, [node, node, node, node, {**node, "spec": {"unschedulable": True}}]) == count
 
 
-@pytest.mark.long
 def test_a_stale_conntrack_entry_loses_queries_until_kube_proxy_deletes_it() -> None:
     terminal = small()
     run_pods(terminal, utils="registry.k8s.io/e2e-test-images/agnhost:2.53")

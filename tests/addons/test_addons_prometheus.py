@@ -156,7 +156,7 @@ def test_an_alert_is_pending_then_fires_and_is_sent_until_it_is_resolved() -> No
                       ("", [True]), ("", [])]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_it_asks_the_whole_cluster_and_raises_an_alert_when_a_node_fails() -> None:
     terminal = small()
     terminal.simulation.actions.apply(documents("monitoring"))

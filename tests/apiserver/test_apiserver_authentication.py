@@ -164,7 +164,7 @@ class Policy:
         return next((one for one in self.listed(resource, namespace) if one["metadata"]["name"] == name), None)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @settings(max_examples=300, deadline=None)
 @given(
     st.lists(RULES, max_size=3), st.lists(RULES, max_size=3), st.booleans(), st.sampled_from(["get", "delete"]),

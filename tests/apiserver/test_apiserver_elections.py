@@ -72,7 +72,7 @@ def test_another_candidate_follows_a_leader_that_is_gone() -> None:
     assert lab.holder() == "two"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_old_candidates_are_deleted() -> None:
     lab = Elections()
     spec = {"leaseName": "demo", "binaryVersion": "1.37.0", "emulationVersion": "1.37.0"}

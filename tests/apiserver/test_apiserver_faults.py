@@ -188,7 +188,6 @@ def test_the_same_seed_gives_the_same_trace() -> None:
     assert scenario(7)[0] != scenario(8)[0]
 
 
-@pytest.mark.long
 def test_pythons_hash_seed_changes_nothing() -> None:
     here = Path(__file__).parent
     code = "import test_apiserver_faults as t; print(t.scenario(7)[0])"

@@ -26,13 +26,13 @@ def operations(lab: Lab, path: str, every_nth: int) -> Iterator[Any]:
     yield from [operation for operation in every if "/watch/" not in operation.path][::every_nth]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("document", DOCUMENTS)
 def test_no_request_of_the_schema_causes_a_server_error(document: str) -> None:
     send_all(document, EVERY, examples=2)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("document", [*DOCUMENTS, *GROUPS])
 def test_no_request_of_any_schema_causes_a_server_error(document: str) -> None:
     send_all(document, 1, examples=5)

@@ -9,7 +9,6 @@ from typing import Any, NamedTuple
 
 import pytest
 from apiserver_lab import ADMIN, CONFIGMAPS, Lab, config_map
-from samples import one_of
 
 from orrery.apiserver.storage import store as storage
 from orrery.apiserver.storage.cacher import Cacher
@@ -157,7 +156,7 @@ def run(seed: int, *, load_s: int = LOAD_S, faults_s: int = LOAD_S) -> Verdict:
     return Verdict(counter.acknowledged, counter.attempted, count, written, follower.versions, follower.relists)
 
 
-@pytest.mark.parametrize("seed", one_of(range(3)))
+@pytest.mark.parametrize("seed", range(3))
 def test_during_random_faults_no_write_is_lost_and_no_watch_misses_an_event(seed: int) -> None:
     verdict = run(seed)
     assert verdict.nothing_lost and verdict.no_gap, f"seed {seed}: {verdict}"
@@ -172,7 +171,6 @@ def test_the_checker_detects_writes_that_ignore_the_version(monkeypatch: pytest.
     assert not run(1, load_s=1, faults_s=0).nothing_lost
 
 
-@pytest.mark.long
 def test_the_checker_detects_a_watch_that_skips_revisions(monkeypatch: pytest.MonkeyPatch) -> None:
     whole = Cacher._follow
 

@@ -54,7 +54,6 @@ def test_checkpoints_and_repeated_runs_have_the_same_digest(tmp_path: Path) -> N
     asyncio.run(asyncio.wait_for(run(), HANG_S))
 
 
-@pytest.mark.long
 def test_a_branch_keeps_its_past_when_a_new_main_run_begins(tmp_path: Path) -> None:
     async def made(branch: Branch) -> Branch:
         assert branch.making is not None

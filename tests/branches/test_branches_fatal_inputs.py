@@ -191,9 +191,8 @@ def serve(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None
     return lambda act: asyncio.run(run(act))
 
 
-@pytest.mark.parametrize(("how", "after_s"), [
-    pytest.param("digest", 0, marks=pytest.mark.integration), pytest.param("exit", 2, marks=pytest.mark.long),
-])
+@pytest.mark.integration
+@pytest.mark.parametrize(("how", "after_s"), [("digest", 0), ("exit", 2)])
 def test_inputs_of_a_pause_that_crash_the_run_are_left_out(serve, caplog, how: str, after_s: int) -> None:
     async def act(main: Branch) -> None:
         await queue_inputs(main, how, after_s)
@@ -204,7 +203,7 @@ def test_inputs_of_a_pause_that_crash_the_run_are_left_out(serve, caplog, how: s
     serve(act)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_they_are_left_out_after_a_restart_of_the_server(serve) -> None:
     async def play(main: Branch) -> None:
         await post(main, "/control", action="play")

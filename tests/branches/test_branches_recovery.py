@@ -60,7 +60,6 @@ def test_kills_from_outside_cost_no_action(tmp_path: Path) -> None:
     play(tmp_path, act)
 
 
-@pytest.mark.long
 def test_a_stopped_process_is_reported_and_replaced(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(watchdog, "LOOK_S", 0.05)
 
@@ -110,7 +109,6 @@ def test_a_silent_process_that_computes_is_not_ended(monkeypatch: pytest.MonkeyP
             busy.kill()
 
 
-@pytest.mark.long
 @pytest.mark.skipif(not sys.platform.startswith("linux"), reason="limits the file size of another process")
 def test_a_run_continues_while_the_disk_is_full_and_is_saved_afterwards(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -131,7 +129,6 @@ def test_a_run_continues_while_the_disk_is_full_and_is_saved_afterwards(
     play(tmp_path, act)
 
 
-@pytest.mark.long
 def test_a_branch_that_nobody_uses_makes_room_for_another_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     async def act(manager: RunManager, main: Branch) -> None:
         first = manager.fork("main", main.now_ns, "first")

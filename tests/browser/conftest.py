@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from browser_stage import ARTIFACTS, Stage, launch
+from cheap_pages import SharedProfile, paint_only_a_corner
 from live_server import ROOT, LiveServer, PageApi
 from playwright.sync_api import Browser, Playwright, expect, sync_playwright
 from programs import lacks
@@ -123,21 +124,28 @@ def own_address(tmp_path: Path) -> Iterator[str]:
         yield f"{server.address}/"
 
 
+@pytest.fixture(scope="package")
+def profile(chromium: Browser) -> SharedProfile:
+    return SharedProfile(chromium)
+
+
 @pytest.fixture(autouse=True)
-def _close_pages(chromium: Browser) -> Iterator[None]:
+def _close_pages(chromium: Browser, profile: SharedProfile) -> Iterator[None]:
     """A page that a failed test leaves open would go on watching the shared server, and fail later tests."""
     before = set(chromium.contexts)
     yield
-    for context in set(chromium.contexts) - before - SharedSite.contexts:
+    for context in set(chromium.contexts) - before - SharedSite.contexts - {profile.context}:
         context.close()
 
 
 @pytest.fixture
-def stage(chromium: Browser, shared_server: PageApi, request: pytest.FixtureRequest) -> Iterator[Stage]:
+def stage(profile: SharedProfile, shared_server: PageApi, request: pytest.FixtureRequest) -> Iterator[Stage]:
     """A page of 1920x1080 pixels that shows a new run."""
     shared_server.begin_again()
-    page = chromium.new_page(viewport={"width": 1920, "height": 1080}, locale="en-US")
-    opened = Stage(page, shared_server, request.config.getoption("--screenshots", default=False))
-    yield opened
-    page.close()
+    wants_screenshots = request.config.getoption("--screenshots", default=False)
+    with profile.new_page(shared_server.address) as page:
+        if not wants_screenshots:
+            paint_only_a_corner(page)
+        opened = Stage(page, shared_server, wants_screenshots)
+        yield opened
     assert opened.errors == [], json.dumps(opened.errors)[:2000]

@@ -57,7 +57,6 @@ def enter(chromium: Browser, classroom: LiveServer) -> Iterator[Enter]:
         context.close()
 
 
-@pytest.mark.long
 def test_a_viewer_is_offered_no_action_and_is_refused(enter: Enter, classroom: LiveServer) -> None:
     viewer = enter()
     before = classroom.get("/api/run")[1]["inputs"]
@@ -188,7 +187,6 @@ def test_a_student_who_opens_an_exercise_stays_there_while_the_lesson_moves_on(e
     presenter.send("end")
 
 
-@pytest.mark.long
 def test_a_follower_sees_the_presenters_step_and_another_viewer_holds_only_their_screen(
     enter: Enter, classroom: LiveServer
 ) -> None:

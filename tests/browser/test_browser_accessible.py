@@ -6,7 +6,6 @@ from contextlib import suppress
 import pytest
 from browser_stage import VIEWS, Stage, point_at
 from playwright.sync_api import Error as PlaywrightError
-from samples import one_in
 
 pytestmark = pytest.mark.integration
 
@@ -41,7 +40,7 @@ def _opened(stage: Stage) -> Iterator[str]:
     page.keyboard.press("x")
 
 
-@pytest.mark.parametrize(("theme", "language"), one_in(2, [("dark", "en"), ("light", "ko")], is_row=True))
+@pytest.mark.parametrize(("theme", "language"), [("dark", "en"), ("light", "ko")])
 def test_every_view_dialog_and_menu_passes_wcag(stage: Stage, theme: str, language: str) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.emulate_media(reduced_motion="reduce")  # colours must not be measured while they fade in
@@ -61,7 +60,6 @@ def test_every_view_dialog_and_menu_passes_wcag(stage: Stage, theme: str, langua
     assert wrong == [], "\n".join(wrong)
 
 
-@pytest.mark.long
 def test_a_presented_scene_and_a_phone_pass_wcag(stage: Stage) -> None:
     stage.page.emulate_media(reduced_motion="reduce")
     stage.open("")

@@ -75,7 +75,6 @@ def test_a_pod_offers_its_logs_its_faults_and_the_actions_of_its_deployment(stag
     stage.page.get_by_text("GET /").first.wait_for()
 
 
-@pytest.mark.long
 def test_services_nodes_zones_and_the_cluster_have_their_actions(stage):
     add_shop(stage)
     clicks(stage, FRONTEND, "menu-request")
@@ -124,7 +123,6 @@ def test_a_form_explains_an_amount_and_keeps_a_text_that_is_too_long(stage):
     stage.advance_until("it waits", lambda: "99999999T of memory" in stage.narration())
 
 
-@pytest.mark.long
 def test_objects_named_like_javascripts_own_properties_are_shown_in_korean(stage):
     name = "constructor"
     pod = {"metadata": {"labels": {name: name, "app": name}}, "spec": {"containers": [{"name": name, "image": name}]}}
@@ -146,7 +144,6 @@ def test_objects_named_like_javascripts_own_properties_are_shown_in_korean(stage
         stage.expect(lambda: name in stage.page.locator("main").inner_html())
 
 
-@pytest.mark.long
 def test_errors_appear_at_the_click_and_a_form_keeps_its_values(stage):
     add_shop(stage)
     clicks(stage, "pod:cart", "menu-owner-scale", replicas="2; reboot")
@@ -168,7 +165,6 @@ def test_errors_appear_at_the_click_and_a_form_keeps_its_values(stage):
     stage.expect(lambda: stage.part("click").get_attribute("data-state") == "failed")
 
 
-@pytest.mark.long
 def test_the_menu_the_panel_objects_and_the_search_offer_the_same_by_keyboard(stage):
     def offered(prefix):
         stage.part(f"{prefix}-owner-scale").wait_for()
@@ -192,7 +188,6 @@ def test_the_menu_the_panel_objects_and_the_search_offer_the_same_by_keyboard(st
     stage.expect(lambda: "cart:5" in stored(stage, "deployments", "cart"))
 
 
-@pytest.mark.long
 def test_while_presenting_the_first_click_counts_and_more_opens_beside_the_menu(stage):
     add_shop(stage)
     clicks(stage, "cluster-menu", "menu-more", "menu-install-metrics")

@@ -36,7 +36,7 @@ def watch(stage, factor):
     stage.page.evaluate(WATCH)
 
 
-@pytest.mark.parametrize("motion", ["no-preference", pytest.param("reduce", marks=pytest.mark.long)])
+@pytest.mark.parametrize("motion", ["no-preference", "reduce"])
 def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
     stage.page.emulate_media(reduced_motion=motion)
     watch(stage, 3)

@@ -59,7 +59,6 @@ COLOURS = """() => Object.fromEntries([...document.querySelectorAll('main [data-
 )))"""
 
 
-@pytest.mark.long
 def test_applications_are_drawn_in_full_or_as_cards_that_open(stage: Stage) -> None:
     stage.open()
     stage.page.evaluate("location.hash = '#/applications'")
@@ -84,7 +83,6 @@ def test_applications_are_drawn_in_full_or_as_cards_that_open(stage: Stage) -> N
     stage.wait("the cards are back", lambda: picture.get_attribute("data-shows") == "cards")
 
 
-@pytest.mark.long
 def test_the_shop_is_opened_in_the_colours_of_the_map_and_holds_still_during_a_rollout(stage: Stage) -> None:
     page, picture = stage.page, stage.part("applications")
     page.emulate_media(reduced_motion="reduce")

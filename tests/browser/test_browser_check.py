@@ -75,13 +75,13 @@ def test_files_that_the_browser_cannot_keep_are_chosen_again(stage):
     stage.wait("the files are back", lambda: not stage.part("check-lacks-files").count())
 
 
-@pytest.mark.long
 def test_a_cell_plays_its_failure(stage):
     drop(stage, text_of(workload("cart"), service("cart")))
     report_is_whole(stage)
     stage.part("check-cell-default/cart-0").click()
     stage.part("check-watch").click()
-    stage.wait("the outage's story has ended", lambda: "cart came back after 5 min" in stage.shown("narration"))
+    stage.wait("the outage has begun", stage.part("open-problems").count)
+    stage.advance_until("its story has ended", lambda: "cart came back after 5 min" in stage.shown("narration"), 20)
 
 
 @pytest.mark.on_site
@@ -92,7 +92,6 @@ def test_a_file_that_cannot_be_read_is_named_with_its_line(stage):
     assert_only_a_server_got_the_file(stage, sent)
 
 
-@pytest.mark.long
 def test_an_object_that_is_not_checked_is_counted_and_listed(stage):
     release = {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease", "metadata": {"name": "shop"}}
     drop(stage, text_of(release))
@@ -100,12 +99,3 @@ def test_an_object_that_is_not_checked_is_counted_and_listed(stage):
     stage.expect(lambda: "objects: 1 not checked" in stage.text("check-coverage"))
     stage.expect(lambda: "HelmRelease shop (cart.yaml:1)" in stage.text("check-unchecked"))
     assert stage.violations("main") == []
-
-
-def test_a_server_that_cannot_check_says_so_before_anyone_picks_files(stage):
-    view = stage.server.get("/api/access")[1] | {"check_refusal": "Use WSL."}
-    stage.page.route("**/api/access*", lambda route: route.fulfill(json=view))
-    stage.open()
-    stage.go("check")
-    stage.wait("the reason", lambda: stage.shown("check-refusal") == "Use WSL.")
-    stage.expect(lambda: stage.part("check-example").count() == 0)

@@ -12,7 +12,7 @@ from orrery.bench.large_class import CHOOSE_BROWSER
 from orrery.teaching.exercises.hand_in import LONGEST_NS
 from orrery.teaching.exercises.library import built_in_exercise
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.integration
 ANDROID = "Mozilla/5.0 (Android 10; Mobile; rv:140.0) Gecko/140.0 Firefox/140.0"
 FOUR_CORES_ON_HTTP = """
 delete Navigator.prototype.deviceMemory;

@@ -28,7 +28,6 @@ goals: [{id: has, text: It has the label, check: "'done' in objects['nodes/cp-1'
 """
 
 
-@pytest.mark.long
 def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(chromium: Browser, tmp_path: Path):
     (tmp_path / "exam.yaml").write_text(EXAM)
     (tmp_path / "list.csv").write_text("학번;이름\n0071;김하나\n0072;Bo O'Neil\n", encoding="cp949")
@@ -83,7 +82,6 @@ def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(
         server.close()
 
 
-@pytest.mark.long
 def test_a_vote_counts_once_its_student_has_entered_the_code(chromium: Browser, tmp_path: Path):
     (tmp_path / "list.csv").write_text("id,name\n0071,김하나\n", encoding="utf-8")
     server = classroom.start(tmp_path, "--lesson", str(ROOT / "tests" / "compat" / "94ab0748" / "week.yaml"))
@@ -131,7 +129,6 @@ def test_a_vote_counts_once_its_student_has_entered_the_code(chromium: Browser, 
         server.close()
 
 
-@pytest.mark.long
 def test_a_student_gets_back_to_their_task_after_a_new_code_and_sees_it_solved(chromium: Browser, tmp_path: Path):
     (tmp_path / "held.yaml").write_text(HELD)
     server = classroom.start(tmp_path, "--lesson", str(tmp_path / "held.yaml"))

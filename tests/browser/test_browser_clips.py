@@ -50,7 +50,6 @@ def test_timers_frames_and_css_animations_move_only_with_the_camera(headless, tm
         assert camera.run("box.offsetLeft") == 200
 
 
-@pytest.mark.long
 def test_a_slow_browser_renders_the_same_frames(headless):
     def digests(latency_ms):
         with open_film(find_source(Path("lecture"), 7), range(8, 9), Look("ko"), headless) as film:
@@ -66,7 +65,6 @@ def test_a_slow_browser_renders_the_same_frames(headless):
     assert len(set(fast)) > 5 and digests(200) == fast
 
 
-@pytest.mark.long
 def test_a_question_comes_before_its_answer_and_a_table_fills_row_by_row(headless):
     seen = []
     with open_film(find_source(SMALL, 7), range(1, 4), Look(), headless) as film:
@@ -83,7 +81,7 @@ def test_a_question_comes_before_its_answer_and_a_table_fills_row_by_row(headles
 @pytest.mark.needs("ffmpeg")
 @pytest.mark.parametrize(("name", "options", "wanted"), [
     ("a 100%: b.mp4", [], {"codec_name": "h264", "pix_fmt": "yuv420p", "r_frame_rate": "30/1", "height": 720}),
-    pytest.param("a.gif", ["--size=1920x1080"], {"codec_name": "gif", "height": 1080}, marks=pytest.mark.long),
+    ("a.gif", ["--size=1920x1080"], {"codec_name": "gif", "height": 1080}),
 ])
 def test_the_command_writes_a_clip(name, options, wanted, headless, tmp_path):
     output = tmp_path / name
@@ -102,8 +100,8 @@ def is_alive(process):
 @pytest.mark.needs("ffmpeg")
 @pytest.mark.parametrize(("victim", "number", "code", "problem"), [
     ("export", signal.SIGTERM, 130, "was interrupted"),
-    pytest.param("--remote-debugging-pipe", signal.SIGKILL, 2, "stopped unexpectedly", marks=pytest.mark.long),
-    pytest.param("image2pipe", signal.SIGKILL, 2, "ffmpeg could not write", marks=pytest.mark.long),
+    ("--remote-debugging-pipe", signal.SIGKILL, 2, "stopped unexpectedly"),
+    ("image2pipe", signal.SIGKILL, 2, "ffmpeg could not write"),
 ])
 def test_a_stopped_export_keeps_the_old_file_and_leaves_no_process(victim, number, code, problem, headless, tmp_path):
     output = tmp_path / "clip.mp4"
@@ -122,7 +120,6 @@ def test_a_stopped_export_keeps_the_old_file_and_leaves_no_process(victim, numbe
     assert [*tmp_path.iterdir()] == [output] and output.read_bytes() == earlier
 
 
-@pytest.mark.long
 def test_the_export_menu_shows_the_command_for_the_step_or_scene(chromium, live_server):
     def command_at(address):
         page = open_page(chromium)

@@ -68,7 +68,6 @@ def test_a_beginner_takes_the_first_steps_beside_the_picture(stage: Stage) -> No
     stage.expect(lambda: "container" in stage.part("term-dialog").get_by_test_id("figure").inner_text())
 
 
-@pytest.mark.long
 def test_a_link_carries_the_progress_and_a_wrong_prediction_comes_back_on_a_phone(stage: Stage) -> None:
     page = stage.page
     page.set_viewport_size({"width": 390, "height": 844})
@@ -93,7 +92,6 @@ def test_a_link_carries_the_progress_and_a_wrong_prediction_comes_back_on_a_phon
     stage.expect(lambda: stage.part("review").count() == 0)
 
 
-@pytest.mark.long
 def test_a_phone_leads_to_the_picture_where_only_failing_requests_are_drawn(stage: Stage) -> None:
     page, watch = stage.page, stage.part("watch-picture")
     page.set_viewport_size({"width": 390, "height": 844})
@@ -111,7 +109,6 @@ def test_a_phone_leads_to_the_picture_where_only_failing_requests_are_drawn(stag
     stage.expect(lambda: page.locator("[data-testid=task-picture] [data-arrow]").count() == 1)
 
 
-@pytest.mark.long
 def test_a_dropped_exercise_ends_the_lesson_and_its_terminal_keeps_its_state_through_an_undo(stage: Stage) -> None:
     page = stage.page
     page.goto(f"{stage.server.address}/?lang=en#/study/raft")
@@ -133,7 +130,6 @@ def test_a_dropped_exercise_ends_the_lesson_and_its_terminal_keeps_its_state_thr
     stage.expect(lambda: "rolled back" in page.locator(".xterm-rows").inner_text())
 
 
-@pytest.mark.long
 def test_a_link_to_the_course_ends_the_lesson_of_its_tab(stage: Stage) -> None:
     stage.page.goto(f"{stage.server.address}/?lang=en#/study/raft")
     stage.part("lesson-notes").wait_for()
@@ -144,7 +140,6 @@ def test_a_link_to_the_course_ends_the_lesson_of_its_tab(stage: Stage) -> None:
     stage.keeps(lambda: stage.part("lesson-notes").count() == 0, "the lesson has ended")
 
 
-@pytest.mark.long
 def test_a_picture_that_scrolls_says_so_and_shows_what_begins_to_fail(stage: Stage) -> None:
     page = stage.page
     page.set_viewport_size({"width": 1366, "height": 768})
@@ -163,7 +158,6 @@ def test_a_picture_that_scrolls_says_so_and_shows_what_begins_to_fail(stage: Sta
     stage.expect(lambda: 0 < failing.bounding_box()["y"] - room["y"] < room["height"])
 
 
-@pytest.mark.long
 def test_a_learner_is_led_out_of_a_container_and_back_from_a_deleted_pod(stage: Stage) -> None:
     page, address = stage.page, f"{stage.server.address}/?lang=en#/exercise"
     page.goto(f"{address}/kubectl")

@@ -49,7 +49,6 @@ def test_objects_are_sorted_and_filtered_and_a_stuck_rollout_leads_to_its_pods_e
     stage.expect(lambda: "Warning" in stage.shown("object-events"))
 
 
-@pytest.mark.long
 def test_logs_follow_over_any_view_and_say_why_they_end(stage):
     _open(stage)
     stage.part("object-deployments-clock").click(button="right")

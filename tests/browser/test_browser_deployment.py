@@ -181,7 +181,6 @@ def test_a_deployment_is_told_as_a_story_and_its_pod_says_why_it_is_there(stage:
     stage.expect(lambda: stage.text("why").startswith("Why is web-"))
 
 
-@pytest.mark.long
 def test_pasted_yaml_creates_a_deployment_and_invalid_yaml_shows_an_error(stage: Stage) -> None:
     stage.open()
     stage.control(action="factor", factor=4)

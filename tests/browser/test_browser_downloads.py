@@ -58,7 +58,6 @@ def stage(chromium, headless, sites, request):
     browser.close()
 
 
-@pytest.mark.long
 def test_a_file_is_fetched_after_a_click_or_else_pasted(stage, sites):
     type_line(stage, "kubectl apply -f https://k8s.io/examples/note.yaml")
     stage.expect(lambda: stage.text("download-source") == f"https://raw.githubusercontent.com{EXAMPLES}/note.yaml")

@@ -5,7 +5,6 @@ import pytest
 pytestmark = pytest.mark.integration
 
 
-@pytest.mark.long
 def test_the_box_opens_for_the_votes_closes_and_shows_them_again(stage):
     stage.open(held=True)
     leader = stage.wait("etcd has a leader", stage.leader)

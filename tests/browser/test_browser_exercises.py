@@ -48,7 +48,6 @@ def test_a_student_solves_an_exercise_with_a_hint_and_an_undo(stage: Stage) -> N
     stage.expect(lambda: stage.part("exercise-run-this-pod").get_attribute("data-state") == "passed")
 
 
-@pytest.mark.long
 def test_the_presenter_shows_a_students_cluster_without_the_name(chromium: Browser, tmp_path: Path) -> None:
     server = LiveServer(tmp_path, "--class", "--host", "127.0.0.1")
     try:
@@ -80,7 +79,6 @@ def test_the_presenter_shows_a_students_cluster_without_the_name(chromium: Brows
         server.close()
 
 
-@pytest.mark.long
 def test_back_and_forward_leave_and_reopen_an_exercise(stage):
     pod = begin(stage)
     stage.page.go_back()

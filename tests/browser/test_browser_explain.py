@@ -109,7 +109,6 @@ def _pasted(stage: Stage, text: str) -> None:
     stage.page.keyboard.press("Control+v")
 
 
-@pytest.mark.long
 def test_a_pasted_or_dropped_cluster_replaces_the_example_and_edits_are_compared(stage: Stage) -> None:
     stage.page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     stage.open()
@@ -153,7 +152,6 @@ def test_a_pasted_or_dropped_cluster_replaces_the_example_and_edits_are_compared
     stage.expect(lambda: stage.part("explain-keep").is_disabled())
 
 
-@pytest.mark.long
 def test_an_invalid_pod_is_marked_at_its_field_and_the_others_are_scheduled(stage: Stage) -> None:
     stage.page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     stage.open()

@@ -73,13 +73,14 @@ def lose_the_quorum(stage: Stage, first: str, second: str) -> None:
 def test_the_pods_of_a_crashed_worker_are_replaced(stage: Stage) -> None:
     stage.open(held=True)
     stage.run_deployment()
+    stage.control(action="factor", factor=4)
     worker = stage.pods("web-")[0]["node"]
     before = {pod["name"] for pod in stage.pods("web-")}
     stage.act_on_host(worker, "crash-host")
     state = stage.part(f"host-state-{worker}")
     stage.wait("the host is down", lambda: state.inner_text().strip() == "host down")
     stage.wait("the clock runs fast", lambda: stage.rate() > 10)
-    stage.wait("its node is not ready", lambda: state.inner_text().strip() == "NotReady")
+    stage.advance_until("its node is not ready", lambda: state.inner_text().strip() == "NotReady", 10)
     stage.save_screenshots("3-worker-not-ready")
 
     def replaced() -> bool:
@@ -88,7 +89,7 @@ def test_the_pods_of_a_crashed_worker_are_replaced(stage: Stage) -> None:
 
     stage.wait("the Pods are evicted", lambda: any(
         pod["name"] in before and "Running" not in pod["said"] for pod in stage.pods("web-")))
-    stage.advance_until("three Pods are running on other nodes", replaced)
+    stage.advance_until("three Pods are running on other nodes", replaced, 20)
     stage.save_screenshots("3-worker-replaced")
     stage.act_on_host(worker, "restart-host")
     stage.advance_until("its node is ready again", lambda: state.inner_text().strip() == "Ready")
@@ -121,7 +122,6 @@ def test_a_reset_slider_repairs_its_fault_and_disk_faults_can_be_undone(stage: S
     stage.expect(lambda: "None." in stage.text("fault-panel"))
 
 
-@pytest.mark.long
 def test_a_line_previews_both_sides_and_leaves_one_border(stage: Stage) -> None:
     stage.open()
     stage.go("overview")

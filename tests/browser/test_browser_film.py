@@ -56,7 +56,6 @@ def filmed(chromium, server, lesson):
     return film
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("lesson", ["scene-first-deployment", "lecture", "raft", "scheduling"])
 def test_no_frame_is_empty_or_has_the_picture_of_another_step(chromium, live_server, lesson):
     live_server.begin_again()
@@ -74,7 +73,6 @@ def to_its_end(page):
     page.get_by_test_id("lesson-over").wait_for()
 
 
-@pytest.mark.long
 def test_a_lesson_is_exported_as_a_handout_and_as_a_file_that_plays(chromium, tmp_path):
     seed = ["--seed", "7"]
     assert orrery(["lesson", "export", SMALL, str(tmp_path / "out.html"), "--handout", "--lang", "ko", *seed]) == 0
@@ -88,7 +86,6 @@ def test_a_lesson_is_exported_as_a_handout_and_as_a_file_that_plays(chromium, tm
     to_its_end(page)
 
 
-@pytest.mark.long
 def test_the_lecture_is_taught_to_a_phone_through_a_crash(chromium, tmp_path):
     server = classroom.start(tmp_path)
     try:
@@ -114,7 +111,6 @@ def test_the_lecture_is_taught_to_a_phone_through_a_crash(chromium, tmp_path):
         server.close()
 
 
-@pytest.mark.long
 def test_the_lecture_is_studied_alone_on_a_site_and_from_a_file(chromium, tmp_path, bundle):
     assert orrery(["site", str(tmp_path / "site"), "--seed", "7", "--prepare", "lecture"]) == 0
     assert orrery(["lesson", "export", "lecture", str(tmp_path / "lecture.html"), "--seed", "7"]) == 0

@@ -45,7 +45,6 @@ def check_all_sizes(stage, sizes=SIZES, more=lambda: True):
             )
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("workers", "pods"), [(4, 40), (20, 400)])
 def test_a_crashed_worker_and_its_pods_are_wholly_visible(chromium, tmp_path, workers, pods):
     cluster = {
@@ -85,7 +84,6 @@ def test_a_crashed_worker_and_its_pods_are_wholly_visible(chromium, tmp_path, wo
         stage.expect(lambda: stage.errors == [])
 
 
-@pytest.mark.long
 def test_an_outage_spreads_along_the_map(stage):
     stage.open()
     stage.server.real_time(10)

@@ -4,7 +4,6 @@ import pytest
 from browser_stage import connect
 from live_server import PageApi
 from playwright.sync_api import Browser, expect
-from samples import one_in
 from scene_frames import MEASURES, faults_of, open_page, present, teach
 
 pytestmark = pytest.mark.integration
@@ -49,7 +48,7 @@ SAMPLE = {
 }
 
 
-@pytest.mark.parametrize("theme", one_in(2, SAMPLE))
+@pytest.mark.parametrize("theme", SAMPLE)
 def test_frames_have_few_large_words_with_enough_contrast(
     chromium: Browser, shared_server: PageApi, theme: str
 ) -> None:
@@ -85,7 +84,6 @@ def test_at_hand_text_may_scroll_or_end_with_an_ellipsis_but_not_leave_its_box(c
     assert page.evaluate(MEASURES, {"isAtHand": True})["problems"] == ["cut off: clipped", "leaves its box: overflows"]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("lesson", ["lecture", "raft", "scheduling"])
 def test_no_step_of_a_lesson_ends_with_broken_text(chromium: Browser, live_server: PageApi, lesson: str) -> None:
     assert faults_of([*teach(open_page(chromium), live_server, lesson, ("en", "ko"))]) == []
@@ -103,7 +101,6 @@ def test_the_measures_find_broken_words_and_lines_through_boxes(chromium: Browse
     page.close()
 
 
-@pytest.mark.long
 def test_on_a_phone_traffic_passes_no_box_and_no_title(chromium: Browser, shared_server: PageApi) -> None:
     page = open_page(chromium, (390, 844))
     connect(page, shared_server)
@@ -113,7 +110,6 @@ def test_on_a_phone_traffic_passes_no_box_and_no_title(chromium: Browser, shared
     assert problems == [[]] * 5
 
 
-@pytest.mark.long
 def test_a_step_with_an_outage_has_the_lane_of_its_service(chromium: Browser, shared_server: PageApi) -> None:
     page = open_page(chromium)
     connect(page, shared_server)

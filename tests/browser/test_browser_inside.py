@@ -68,7 +68,6 @@ def _open(stage: Stage, what: str) -> None:
     stage.wait(f"{what} is opened", lambda: _shown(stage, what.partition(":")[2]))
 
 
-@pytest.mark.long
 def test_every_card_shows_the_inside_of_its_component(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.open()
@@ -92,7 +91,6 @@ def test_every_card_shows_the_inside_of_its_component(stage: Stage) -> None:
     assert wrong == [], "\n".join(wrong)
 
 
-@pytest.mark.long
 def test_the_inside_of_a_component_is_shown_as_it_was_in_the_past(stage: Stage) -> None:
     stage.open()
     stage.server.real_time(10)

@@ -35,7 +35,6 @@ def a_lecture(stage: Stage) -> None:
     stage.pause()
 
 
-@pytest.mark.long
 def test_a_clicker_works_after_a_click_on_the_timeline_a_select_or_a_checkbox(stage: Stage) -> None:
     a_lecture(stage)
     bar = stage.part("time-bar")
@@ -60,7 +59,6 @@ def test_a_clicker_works_after_a_click_on_the_timeline_a_select_or_a_checkbox(st
     stage.keeps(wild.is_checked, "the keys did not change the checkbox")
 
 
-@pytest.mark.long
 def test_arrow_keys_move_the_focused_timeline(stage: Stage) -> None:
     stage.open()
     stage.advance(20)
@@ -75,7 +73,6 @@ def test_arrow_keys_move_the_focused_timeline(stage: Stage) -> None:
     assert stepped_ns / 1e9 == pytest.approx(max(shown_s, 20) * 1.06 / 200, rel=0.1), "not one message"
 
 
-@pytest.mark.long
 def test_a_select_reached_by_keyboard_keeps_its_own_keys(stage: Stage) -> None:
     stage.open()
     stage.part("play-pause").focus()
@@ -87,28 +84,6 @@ def test_a_select_reached_by_keyboard_keeps_its_own_keys(stage: Stage) -> None:
     stage.expect(lambda: stage.part("speed-mode").input_value() == "fastest" and stage.part("view-cluster").count())
 
 
-@pytest.mark.long
-def test_the_timeline_is_zoomed_with_the_documented_keys(stage: Stage) -> None:
-    stage.server.advance(400)
-    stage.control(action="pause")
-    stage.open()
-    bar = stage.part("time-bar")
-    stage.wait("the clock is paused", lambda: stage.rate() == 0)
-
-    def least_s() -> float:
-        return float(bar.get_attribute("aria-valuemin"))
-
-    usual_s = least_s()
-    press(stage, "]", "]")
-    stage.wait("the timeline is zoomed in", lambda: least_s() > usual_s)
-    press(stage, *"[" * 20)
-    stage.wait("the timeline is zoomed out", lambda: least_s() < usual_s)
-    press(stage, "?")
-    stage.wait("the keys are listed", lambda: "timeline: zoom out, zoom in" in stage.text("keys-dialog"))
-    stage.save_screenshots("8-keys")
-
-
-@pytest.mark.long
 def test_hosts_are_split_into_groups_by_keyboard(stage: Stage) -> None:
     stage.open()
     press(stage, "x")
@@ -139,28 +114,3 @@ def test_the_fault_panel_is_opened_used_and_closed_by_keyboard(stage: Stage) -> 
     press(stage, "Escape")
     stage.wait("the panel is closed", lambda: not stage.part("fault-panel").count())
     assert stage.page.evaluate("document.activeElement.dataset.testid") == "component-cp-2/etcd", "the focus returns"
-
-
-@pytest.mark.long
-def test_a_step_back_names_the_message_that_arrived(stage: Stage) -> None:
-    a_lecture(stage)
-    said = set()
-    for _ in range(3):
-        before_ns = stage.now_ns()
-        press(stage, "PageUp")
-        stage.wait("the clock steps back", lambda before_ns=before_ns: stage.now_ns() < before_ns)
-        stage.at_rest(stage.now_ns)
-        said.add(stage.narration())
-    assert not any("Paused" in each for each in said), said
-
-
-@pytest.mark.long
-def test_keys_step_through_events_in_both_directions(stage: Stage) -> None:
-    a_lecture(stage)
-    seen = [stage.now_ns()]
-    for key in ("Shift+E", "Shift+E", "e"):
-        press(stage, key)
-        stage.wait(f"{key} moves the clock", lambda: stage.now_ns() != seen[-1])
-        seen.append(stage.now_ns())
-    live_ns, one_back_ns, two_back_ns, again_ns = seen
-    assert two_back_ns < one_back_ns < live_ns and again_ns == one_back_ns

@@ -71,7 +71,6 @@ spec:
 """
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("injected", [(), FAULTS], ids=["healthy", "broken"])
 def test_no_view_has_small_overprinted_clipped_or_overflowing_text(stage: Stage, injected) -> None:
     stage.page.emulate_media(reduced_motion="reduce")
@@ -96,7 +95,6 @@ def test_no_view_has_small_overprinted_clipped_or_overflowing_text(stage: Stage,
     assert wrong == [], "\n".join(wrong)
 
 
-@pytest.mark.long
 def test_scheduling_shows_a_pod_that_does_not_fit_in_whole_words(stage: Stage) -> None:
     stage.page.emulate_media(reduced_motion="reduce")
     stage.open()

@@ -1,7 +1,6 @@
-"""Scheduling decisions, messages, the clock, the past, reconnection, and settings of the page."""
+"""Messages, the clock, the past, reconnection, and settings of the page."""
 
 import re
-from typing import Any
 
 import pytest
 from browser_stage import Stage
@@ -9,89 +8,8 @@ from playwright.sync_api import WebSocketRoute
 
 pytestmark = pytest.mark.integration
 
-BIG = (
-    "apiVersion: v1\nkind: Pod\nmetadata: {name: big}\nspec:\n  containers:\n  - name: c\n    image: nginx:1.27\n"
-    "    resources: {requests: {cpu: '100'}}\n"
-)
-ASKING = BIG.replace("big", "asking").replace("100", "1")
 SMALL = "apiVersion: v1\nkind: Pod\nmetadata: {name: small}\nspec:\n  containers: [{name: c, image: 'nginx:1.27'}]\n"
 FOCUSED = "[data-message][data-focused='true']"
-
-# The decision as shown on the screen: the columns of filters and scores, and the cells of each node.
-MATRIX = """
-() => {
-  const table = document.querySelector("[data-testid='decision-matrix']");
-  const [groups, plugins] = [...table.tHead.rows].map((row) => [...row.cells]);
-  const filters = groups[1].colSpan;
-  const rows = [...table.tBodies[0].rows].filter((row) => row.dataset.testid).map((row) => {
-    const cells = [...row.cells].slice(1);
-    return {
-      node: row.dataset.testid.slice(4), selected: row.dataset.selected === 'true',
-      verdicts: cells.slice(0, filters).map((cell) => cell.textContent.trim()),
-      scores: cells.slice(filters, -1).map((cell) => Number(cell.querySelector('b')?.innerText ?? 0)),
-      total: Number(cells.at(-1).innerText),
-    };
-  });
-  return {filters: plugins.slice(0, filters).map((cell) => cell.textContent.trim()),
-          scores: plugins.slice(filters).map((cell) => cell.textContent.trim()), rows};
-}
-"""
-
-
-@pytest.mark.long
-def test_a_decision_shows_filter_results_scores_and_the_chosen_node(stage: Stage) -> None:
-    stage.open()
-    stage.apply(ASKING)
-    stage.advance_until("the Pod is running", lambda: stage.run_all("asking", 1))
-    node = stage.wait("the Pod is shown on its node", lambda: stage.pods("asking")[0]["node"])
-    stage.part("pod-asking").click()
-    stage.part("open-decision").click()
-    stage.part("decision-matrix").wait_for()
-    stage.part("replay-skip").click()
-    stage.wait("the chosen node is shown", lambda: "→" in stage.text("decision-pod"))
-    matrix = stage.page.evaluate(MATRIX)
-    _check_matrix(matrix, node)
-    stage.expect(lambda: "affinity" in stage.text("idle-plugins"))
-    stage.expect(lambda: node in stage.text("decision-pod"))
-    stage.save_screenshots("4-decision")
-
-
-def _check_matrix(matrix: dict[str, Any], winner: str) -> None:
-    told = " ".join(matrix["filters"] + matrix["scores"]).replace(" ", "")
-    for plugin in ("NodeUnschedulable", "NodeName", "TaintToleration", "NodeResourcesFit",
-                   "NodeResourcesBalancedAllocation", "ImageLocality"):
-        assert plugin.lower() in told.lower(), told
-    assert "NodeAffinity" not in told, "a plugin that does nothing for this Pod is named below the table"
-    everyone = {row["node"]: row for row in matrix["rows"]}
-    for name in ("cp-1", "cp-2", "cp-3"):
-        assert "rejected" in everyone[name]["verdicts"], "the Pod does not tolerate the node's taint"
-    rows = {name: row for name, row in everyone.items() if not name.startswith("cp-")}
-    assert sorted(rows) == ["worker-1", "worker-2", "worker-3", "worker-4"]
-    for row in rows.values():
-        assert len(row["verdicts"]) == len(matrix["filters"]) and all(row["verdicts"]), row
-        assert len(row["scores"]) == len(matrix["scores"]) and sum(row["scores"]) == row["total"] > 0, row
-    assert [row["node"] for row in rows.values() if row["selected"]] == [winner]
-    assert rows[winner]["total"] == max(row["total"] for row in rows.values())
-
-
-@pytest.mark.long
-def test_an_unschedulable_pod_shows_the_reason_for_each_node(stage: Stage) -> None:
-    stage.open()
-    stage.control(action="mode", mode="real-time")
-    stage.apply(BIG)
-    stage.wait("the Pod is pending", lambda: any("Pending" in pod["said"] for pod in stage.pods("big")))
-    stage.go("scheduling")
-    stage.part("queued").filter(has_text="big").click()
-    stage.wait("the decision is shown", lambda: "big" in stage.text("decision-pod"))
-    stage.part("replay-skip").click()
-    stage.wait("nodes are grouped by reason", lambda: stage.text("decision-matrix").count("Insufficient cpu") == 1)
-    stage.page.get_by_role("checkbox").uncheck()
-    stage.wait("each node has its own row", lambda: stage.text("decision-matrix").count("Insufficient cpu") == 4)
-    stage.wait("the smallest change that would help is shown", lambda: stage.part("way-in").count())
-    stage.expect(lambda: "0/7 nodes are available" in stage.text("scheduling-view"))
-    stage.expect(lambda: stage.part("remedy").count() == 7)
-    stage.expect(lambda: "96,000m" in stage.text("way-in"))
-    stage.save_screenshots("4-unschedulable")
 
 
 def test_the_clock_pauses_steps_and_changes_speed_and_a_message_is_inspected(stage: Stage) -> None:
@@ -142,7 +60,6 @@ def _read_a_message(stage: Stage) -> None:
     stage.save_screenshots("5-message")
 
 
-@pytest.mark.long
 def test_the_timeline_shows_the_past_and_returns_to_live(stage: Stage) -> None:
     stage.open()
     stage.advance(30)

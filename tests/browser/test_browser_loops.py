@@ -69,7 +69,6 @@ def _acts(stage: Stage, loop: str, action: str) -> None:
     ))
 
 
-@pytest.mark.long
 def test_the_loops_of_the_controller_manager_and_of_pods_show_their_steps(stage: Stage) -> None:
     stage.open()
     stage.server.real_time(20)

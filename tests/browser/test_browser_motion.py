@@ -38,7 +38,6 @@ HOPS = """
 """
 
 
-@pytest.mark.long
 def test_nothing_is_animated_while_the_page_loads(stage: Stage) -> None:
     stage.server.real_time(10)
     stage.page.add_init_script(f"({WATCH})()")
@@ -56,7 +55,6 @@ def test_nothing_is_animated_while_the_page_loads(stage: Stage) -> None:
 
 
 
-@pytest.mark.long
 def test_with_reduced_motion_a_message_stays_on_its_highlighted_link(stage: Stage) -> None:
     def hops_of_a_deployment() -> dict:
         stage.part("run-deployment").click()

@@ -61,7 +61,6 @@ def test_an_object_is_found_edited_and_applied_and_its_history_is_shown(stage: S
     stage.expect(lambda: "shop" in stage.page.url, "the URL names the object")
 
 
-@pytest.mark.long
 def test_a_used_up_budget_is_shown_and_its_cause_can_be_read_and_deleted(stage: Stage) -> None:
     run = to_text(new_run(7, parse(SMALL), 1_700_000_000))
     branch = stage.server.post("/api/open", {"text": run})[1]["id"]
@@ -88,7 +87,6 @@ def test_a_used_up_budget_is_shown_and_its_cause_can_be_read_and_deleted(stage: 
     stage.expect(lambda: not notice.count())
 
 
-@pytest.mark.long
 def test_events_are_filtered_and_stepped_through(stage: Stage) -> None:
     stage.open()
     stage.go("events")

@@ -79,7 +79,6 @@ def test_a_run_opened_from_a_link_has_the_same_digest(stage: Stage) -> None:
     assert stage.errors == []
 
 
-@pytest.mark.long
 def test_a_run_opened_from_a_file_has_the_same_digest(stage: Stage, tmp_path: Path) -> None:
     stage.server.real_time(10)
     stage.server.post("/api/fault", {"fault": "crash-host", "host": "worker-4"})
@@ -100,7 +99,6 @@ def test_a_run_opened_from_a_file_has_the_same_digest(stage: Stage, tmp_path: Pa
     assert _host_up(stage, "worker-4") == "false"
 
 
-@pytest.mark.long
 def test_an_opened_run_accepts_clients(stage: Stage) -> None:
     stage.server.post("/api/open", {"text": json.dumps(stage.server.get("/api/run/file")[1])})
     stage.wait("the run is opened", lambda: stage.server.get("/api/branches")[1][1]["state"] == "ready")
@@ -116,7 +114,6 @@ def test_an_opened_run_accepts_clients(stage: Stage) -> None:
     stage.save_screenshots("6-clients-moved")
 
 
-@pytest.mark.long
 def test_scaling_in_the_past_does_not_change_the_live_run(stage: Stage) -> None:
     stage.open()
     stage.run_deployment()
@@ -162,7 +159,6 @@ def real_server(tmp_path):
         yield server
 
 
-@pytest.mark.long
 def test_an_action_in_the_recent_past_does_not_repeat_the_whole_run(chromium, real_server) -> None:
     stage = Stage(chromium.new_page(viewport={"width": 1920, "height": 1080}, locale="en-US"), real_server, False)
     stage.open()

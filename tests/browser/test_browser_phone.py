@@ -49,7 +49,6 @@ def faults(phone: Stage, where: str) -> list[str]:
     return [f"{where}: {line}" for line in phone.at_rest(lambda: phone.page.evaluate(MEASURES))]
 
 
-@pytest.mark.long
 def test_every_view_and_dialog_fits_a_phone(chromium: Browser, shared_server: PageApi) -> None:
     shared_server.begin_again()
     wrong: list[str] = []
@@ -93,7 +92,6 @@ def test_a_scene_has_its_buttons_fades_and_fits_and_an_answer_folds_its_notes(st
     stage.part("lesson-notes").wait_for()
 
 
-@pytest.mark.long
 def test_a_student_follows_looks_around_and_types_in_their_own_branch(chromium: Browser, tmp_path: Path) -> None:
     server = LiveServer(tmp_path, "--class", "--host", "127.0.0.1")
     presenter = Stage(chromium.new_page(reduced_motion="reduce", locale="en-US"), server, False)

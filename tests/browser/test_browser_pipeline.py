@@ -37,7 +37,6 @@ WATCH_COUNTS = """
 """
 
 
-@pytest.mark.long
 def test_a_job_covers_no_text_on_its_way_and_the_atlas_leads_to_its_request(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.open(held=True)

@@ -18,7 +18,6 @@ def middle(stage: Stage, test_id: str) -> tuple[float, float]:
     return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
 
 
-@pytest.mark.long
 def test_drawing_a_line_cuts_links_and_sliders_add_faults_to_a_host(stage: Stage) -> None:
     stage.server.real_time()
     stage.open()
@@ -58,7 +57,6 @@ def test_drawing_a_line_cuts_links_and_sliders_add_faults_to_a_host(stage: Stage
     )
 
 
-@pytest.mark.long
 def test_a_long_press_opens_the_context_menu(stage: Stage) -> None:
     stage.server.real_time()
     stage.open(held=True)
@@ -76,7 +74,6 @@ def test_a_long_press_opens_the_context_menu(stage: Stage) -> None:
     stage.expect(lambda: stage.part("menu").count() == 0)
 
 
-@pytest.mark.long
 def test_a_right_click_opens_the_menu_of_messages_links_and_objects(stage: Stage) -> None:
     stage.open(held=True)
     stage.control(action="mode", mode="cinematic", every_message=True)

@@ -21,7 +21,6 @@ def held(page, address):
     return routes
 
 
-@pytest.mark.long
 def test_a_step_is_scrubbed_and_repeated_and_keys_wait_for_its_terminal(stage):
     page, scene = stage.page, stage.part("scene")
     copies = held(page, "**/api/lesson/copy")
@@ -83,7 +82,6 @@ def test_links_and_back_keep_a_caption_with_its_picture(stage):
     expect(scene).to_have_count(0)
 
 
-@pytest.mark.long
 def test_a_student_studies_any_lesson_but_the_one_that_is_taught(chromium, tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     server = classroom.start(tmp_path, program=AS_USERS_DO)  # a forked one prepares nothing in advance

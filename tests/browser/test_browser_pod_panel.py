@@ -28,7 +28,6 @@ spec:
 """
 
 
-@pytest.mark.long
 def test_the_panel_of_a_pod_shows_drops_and_answers(stage: Stage) -> None:
     stage.open()
     stage.server.real_time(10)
@@ -53,7 +52,6 @@ def test_the_panel_of_a_pod_shows_drops_and_answers(stage: Stage) -> None:
     stage.wait("its GPU", lambda: "healthy" in stage.shown("pod-devices").split())
 
 
-@pytest.mark.long
 def test_an_unknown_image_says_so_and_is_defined_from_its_pods_panel(stage: Stage) -> None:
     pod = "{apiVersion: v1, kind: Pod, metadata: {name: %s}, spec: {containers: [{name: c, image: 'own/cart:v2'}]}}"
     stage.open()

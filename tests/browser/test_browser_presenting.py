@@ -54,7 +54,6 @@ def test_a_clicker_steps_through_a_scene_forward_and_back(stage: Stage) -> None:
     stage.wait("the scene is closed", lambda: not stage.part("scene").count() and stage.part("narration").is_visible())
 
 
-@pytest.mark.long
 def test_a_presenter_breaks_something_in_a_scene_and_continues(stage: Stage) -> None:
     stage.page.goto(f"{stage.server.address}/?lang=en#/present/first-deployment")
     first = stage.wait("the first step waits", lambda: caption(stage) and waits(stage) and caption(stage))
@@ -68,7 +67,6 @@ def test_a_presenter_breaks_something_in_a_scene_and_continues(stage: Stage) -> 
     stage.expect(lambda: caption(stage) == first and worker.get_attribute("data-tone") == "plain", "the step is back")
 
 
-@pytest.mark.long
 def test_a_scene_plays_on_ones_own_cluster_and_can_be_stepped_back(stage: Stage) -> None:
     stage.open()
     stage.go("scenes")
@@ -103,7 +101,6 @@ def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: S
         stage.wait(f"{address} is without it", lambda at=address: f"{at}?" in stage.page.url and not pod.count())
 
 
-@pytest.mark.long
 def test_one_button_creates_a_pod_and_highlights_the_lectures_messages(stage: Stage) -> None:
     stage.open(held=True)
     stage.apply(POD)

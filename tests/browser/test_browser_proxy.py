@@ -22,7 +22,7 @@ RECIPE = dict(BLOCK.findall(GUIDE.partition("## Behind a proxy")[2].partition("\
 TO_ITS_END = """fetch('api/lesson', {
   method: 'POST', headers: {'content-type': 'application/json'}, body: '{"action": "seek"}',
 }).then((answer) => answer.ok)"""
-pytestmark = [pytest.mark.long, pytest.mark.needs("nginx")]
+pytestmark = [pytest.mark.integration, pytest.mark.needs("nginx")]
 
 
 @contextmanager

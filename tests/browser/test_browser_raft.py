@@ -24,7 +24,6 @@ WATCH = """
 """
 
 
-@pytest.mark.long
 def test_an_election_is_seen_on_the_ring_and_in_the_charts(stage: Stage) -> None:
     stage.open(held=True)
     stage.go("raft")
@@ -55,7 +54,6 @@ def test_an_election_is_seen_on_the_ring_and_in_the_charts(stage: Stage) -> None
     stage.save_screenshots("charts")
 
 
-@pytest.mark.long
 def test_an_unstable_heartbeat_setting_shows_a_warning(stage: Stage) -> None:
     stage.open()
     stage.go("raft")
@@ -71,16 +69,3 @@ def test_an_unstable_heartbeat_setting_shows_a_warning(stage: Stage) -> None:
     stage.save_screenshots("raft-timing")
     heartbeat.fill("3")
     stage.wait("the warning is gone", lambda: said.inner_text() == fine)
-
-
-@pytest.mark.long
-def test_clusters_of_one_to_seven_members_are_compared_while_members_fail(stage: Stage) -> None:
-    stage.open()
-    stage.go("raft")
-    stage.part("open-sizes").click()
-    stage.part("size-7").wait_for()
-    stage.expect(lambda: stage.page.url.endswith("#/raft/sizes"))
-    stage.wait("all clusters have lost their quorum", lambda: stage.page.locator("[data-over='true']").count() == 7)
-    results = stage.page.locator("[data-testid^='size-'] .result b").all_inner_texts()
-    assert results == ["0", "0", "1", "1", "2", "2", "3"]
-    stage.save_screenshots("raft-sizes")

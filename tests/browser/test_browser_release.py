@@ -13,7 +13,7 @@ from static_host import hosted
 from orrery import __version__
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_site_and_the_lecture_of_a_release_run(chromium, headless, tmp_path):
     copy, venv = copy_checkout(tmp_path / "checkout"), ROOT / ".venv"
     make = ["make", "dist", f"VENV={venv}", f"--assume-old={venv}/dev.stamp", f"ARGS=--browser {headless}"]

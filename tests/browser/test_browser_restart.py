@@ -15,7 +15,6 @@ from playwright.sync_api import Browser
 pytestmark = pytest.mark.integration
 
 
-@pytest.mark.long
 def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_path: Path) -> None:
     killed = LiveServer(tmp_path)
     try:
@@ -48,7 +47,6 @@ def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_
         again.close()
 
 
-@pytest.mark.long
 def test_a_blocked_drain_can_be_stopped_after_the_server_was_killed(chromium: Browser, tmp_path: Path) -> None:
     killed = LiveServer(tmp_path)
     try:
@@ -102,7 +100,6 @@ def _children(process: int) -> list[int]:
     return list(map(int, found.stdout.split()))
 
 
-@pytest.mark.long
 def test_a_new_run_asks_first_and_the_earlier_one_can_be_opened_and_deleted(stage: Stage, chromium: Browser) -> None:
     stage.open()
     earlier = stage.server.get("/api/runs")[1]["runs"][0]["id"]

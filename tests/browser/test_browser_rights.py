@@ -6,7 +6,6 @@ from browser_stage import Stage
 pytestmark = pytest.mark.integration
 
 
-@pytest.mark.long
 def test_a_question_is_answered_and_the_request_is_watched(stage: Stage) -> None:
     stage.open()
     stage.go("access")

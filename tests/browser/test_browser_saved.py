@@ -114,7 +114,6 @@ def test_firefox_and_webkit_play_a_saved_run_from_the_disk(stage: Stage, tmp_pat
             window.wait("/scheduler/i.test(document.querySelector('[data-testid=why]')?.innerText)")
 
 
-@pytest.mark.long
 def test_the_captions_of_a_scene_play_and_can_be_stepped(stage: Stage, chromium: Browser, tmp_path: Path) -> None:
     stage.open()
     branch = stage.server.post("/api/scene", {"id": "rest-api", "presented": True})[1]["id"]
@@ -183,7 +182,6 @@ def test_a_lesson_is_taught_from_its_file(stage: Stage, chromium: Browser, tmp_p
     assert file.errors == []
 
 
-@pytest.mark.long
 def test_a_viewer_of_a_class_saves_the_run(chromium: Browser, tmp_path: Path) -> None:
     server = classroom.start(tmp_path)
     try:

@@ -23,7 +23,6 @@ def choose(stage: Stage, search: str, kind: str) -> None:
     stage.part("finder").wait_for(state="detached")
 
 
-@pytest.mark.long
 def test_a_first_visit_has_four_places_the_views_and_three_things_to_try(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.goto(f"{stage.server.address}/?lang=en")

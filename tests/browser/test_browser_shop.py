@@ -32,7 +32,7 @@ def add_shop(stage, *, held=False):
     stage.wait("the standing watches are drawn", lambda: stage.page.locator("[data-watch]").count() == 6)
     stage.server.real_time()
     stage.part("add-shop").click()
-    stage.advance_until("the shop is up", lambda: is_up(stage))
+    stage.advance_until("the shop is up", lambda: is_up(stage), 2)
 
 
 def last_state_in(stage, lane):
@@ -63,7 +63,6 @@ def test_requests_fail_after_a_crash_and_a_line_says_why(stage):
     stage.expect(lambda: stage.violations() == [])
 
 
-@pytest.mark.long
 def test_the_list_of_problems_repairs_a_fault_and_keeps_what_an_edit_has_broken(stage):
     add_shop(stage)
     stage.apply("""{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: shop},
@@ -81,7 +80,6 @@ def test_the_list_of_problems_repairs_a_fault_and_keeps_what_an_edit_has_broken(
     stage.expect(lambda: "applied NetworkPolicy deny" in " ".join(stage.shown("why-history").split()))
 
 
-@pytest.mark.long
 def test_a_deleted_service_keeps_its_box_its_story_and_its_place_on_the_map(stage):
     add_shop(stage)
     assert stage.server.post("/api/delete", {"resource": "services", "namespace": "shop", "name": "cart"})[0] == 200
@@ -94,7 +92,6 @@ def test_a_deleted_service_keeps_its_box_its_story_and_its_place_on_the_map(stag
     stage.expect(lambda: "deleted Service cart" in stage.shown("why-history"))
 
 
-@pytest.mark.long
 def test_an_outage_tells_its_story_when_it_is_over(stage):
     add_shop(stage)
     stage.part("first-crash").click()
@@ -112,7 +109,6 @@ def test_an_outage_tells_its_story_when_it_is_over(stage):
     stage.expect(lambda: "min" in stage.shown("lane-shop/cart").split(), "the lanes still show the whole run")
 
 
-@pytest.mark.long
 def test_a_second_try_with_two_replicas_stands_below_the_first(stage):
     add_shop(stage)
     stage.part("first-crash").click()
@@ -122,7 +118,6 @@ def test_a_second_try_with_two_replicas_stands_below_the_first(stage):
     stage.expect(lambda: last_state_in(stage, "shop/cart") == ["partly"])
 
 
-@pytest.mark.long
 def test_with_demo_the_first_screen_has_the_shop_and_with_reduced_motion_nothing_travels(chromium, tmp_path):
     with closing(LiveServer(tmp_path, "--demo", "--no-data")) as server:
         stage = Stage(chromium.new_page(reduced_motion="reduce"), server, False)
@@ -137,7 +132,6 @@ def test_with_demo_the_first_screen_has_the_shop_and_with_reduced_motion_nothing
         ))
 
 
-@pytest.mark.long
 def test_a_site_opens_with_the_shop(chromium, tmp_path, bundle):
     assert orrery(["site", str(tmp_path / "site"), "--prepare", "none"]) == 0
     with hosted(tmp_path / "site") as address:
@@ -148,7 +142,6 @@ def test_a_site_opens_with_the_shop(chromium, tmp_path, bundle):
         stage.wait("it is live", lambda: "the only cart Pod runs there" in stage.shown("narration"))
 
 
-@pytest.mark.long
 def test_an_answer_with_a_deadline_says_what_time_it_is(stage):
     add_shop(stage)
     stage.go("applications")

@@ -31,7 +31,6 @@ def test_an_exercise_is_solved_on_a_phone_and_graded_outside(chromium, site, sit
     assert stage.errors == []
 
 
-@pytest.mark.long
 def test_a_run_continues_offline_and_has_the_digest_of_cpython(chromium, site_address, capsys):
     stage = visitor(chromium, site_address)
     stage.page.goto(f"{site_address}#/stage")
@@ -57,7 +56,6 @@ def test_a_run_continues_offline_and_has_the_digest_of_cpython(chromium, site_ad
     assert stage.errors == []
 
 
-@pytest.mark.long
 def test_an_embedded_scene_waits_for_a_click_and_gives_the_keys_back(chromium, site_address):
     stage = visitor(chromium, site_address)
     stage.page.goto(f"{site_address}service-worker.js")

@@ -20,7 +20,6 @@ def until_live(window: Window) -> None:
     assert not problem or "seven days" in problem
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("browser", [firefox, webkit])
 def test_a_site_starts_runs_kubectl_and_continues_at_the_next_visit(browser, site_address, tmp_path, request):
     with browser(tmp_path) as window:

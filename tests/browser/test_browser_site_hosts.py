@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 from real_nginx import hosted_by_nginx
-from samples import one_in
 from site_visits import until_live, visitor
 from waiting import HANG_S
 
@@ -68,12 +67,12 @@ def test_a_site_goes_live_on_nginx_with_its_default_types(chromium, site_folder,
         assert stage.errors == []
 
 
-@pytest.mark.parametrize(("name", "fault", "told"), one_in(4, [
+@pytest.mark.parametrize(("name", "fault", "told"), [
     (WASM, broken_off, f"{WASM}: the download was interrupted"),
     (WASM, lambda data: ("application/wasm", bytes(len(data))), f"{WASM}: the file is incomplete or damaged"),
     ("pyodide-lock", lambda data: ("text/plain", data[:99].ljust(len(data))), "lock.json: the file is incomplete"),
     ("worker-", without_type, "the web host serves the file as application/octet-stream"),
-], is_row=True), ids=["broken-off", "damaged", "half-json", "script-without-type"])
+], ids=["broken-off", "damaged", "half-json", "script-without-type"])
 def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, name, fault, told):
     with faulty_host(site_folder, name, [fault]) as address:
         stage = visitor(chromium, address, service_workers="block")
@@ -94,7 +93,6 @@ def test_a_start_ends_if_the_browser_cannot_compile_python(chromium, site_folder
         stage.wait("the start ends", lambda: "too new" in stage.shown("site-ended"))
 
 
-@pytest.mark.long
 def test_a_download_is_repeated_and_needs_no_content_type(chromium, site_folder):
     is_over = threading.Event()
 
@@ -133,7 +131,7 @@ def test_a_style_sheet_that_breaks_off_is_fetched_again(chromium, site_folder):
         assert len(faults) == 1, "the first answer was the broken one"
 
 
-@pytest.mark.parametrize("name", one_in(2, ["style sheet", "theme.js"]))
+@pytest.mark.parametrize("name", ["style sheet", "theme.js"])
 @pytest.mark.parametrize("is_stalled", [False, True])
 def test_a_first_file_that_never_arrives_is_noticed(chromium, site_folder, name, is_stalled):
     is_over = threading.Event()

@@ -61,7 +61,6 @@ def test_a_link_opens_a_step_of_a_lesson(chromium, site_address):
     assert stage.errors == []
 
 
-@pytest.mark.long
 def test_links_open_a_part_of_a_lesson_and_a_step_of_a_detour(chromium, site_address):
     stage = follow(chromium, site_address, "#/study/lecture/6")
     first = str(ask_from(stage.page, "GET", "/api/lessons")["lessons"][0]["parts"][5]["first"])
@@ -72,7 +71,6 @@ def test_links_open_a_part_of_a_lesson_and_a_step_of_a_detour(chromium, site_add
     assert stage.errors == []
 
 
-@pytest.mark.long
 def test_a_link_opens_a_configured_cluster(chromium, site_address):
     stage = follow(chromium, site_address, "#cluster={apiVersion: orrery.dev/v1, kind: Cluster, workers: 2}")
     stage.wait("its branch is shown", lambda: "branch=" in stage.page.url)
@@ -81,7 +79,6 @@ def test_a_link_opens_a_configured_cluster(chromium, site_address):
     assert stage.errors == []
 
 
-@pytest.mark.long
 def test_a_run_has_the_same_digest_from_a_server_to_a_site_and_back(chromium, live_server, site_address):
     live_server.begin_again()
     served = Stage(chromium.new_page(locale="en-US", reduced_motion="reduce"), live_server, False)
@@ -112,7 +109,6 @@ def test_a_run_has_the_same_digest_from_a_server_to_a_site_and_back(chromium, li
     assert stage.errors == served.errors == []
 
 
-@pytest.mark.long
 def test_a_hand_in_from_a_server_continues_on_a_site(chromium, live_server, site_address, tmp_path, capsys):
     def hand_in(student: Stage) -> dict:
         student.part("exercise-more").click()
@@ -150,7 +146,6 @@ def test_a_hand_in_from_a_server_continues_on_a_site(chromium, live_server, site
 
 
 @pytest.mark.parametrize("service_workers", ["block", "allow"], ids=["as-over-http", "as-over-https"])
-@pytest.mark.long
 def test_an_update_never_mixes_the_files_of_two_versions(chromium, site_folder, tmp_path, service_workers):
     folder = shutil.copytree(site_folder, tmp_path / "course")
     with hosted(folder) as address:

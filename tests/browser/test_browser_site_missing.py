@@ -13,7 +13,6 @@ from orrery.cli.application import run as orrery
 pytestmark = pytest.mark.integration
 
 
-@pytest.mark.long
 def test_the_cluster_waits_for_a_missing_pack_and_goes_on(chromium, bundle, tmp_path):
     assert orrery(["site", str(tmp_path), "--prepare", "none"]) == 0
     pack = next(tmp_path.glob("files-*/python/libraries-later.pack"))

@@ -43,7 +43,6 @@ class Visits:
         return ask_from(self.stage.page, "GET", "/api/info")["id"]
 
 
-@pytest.mark.long
 def test_a_run_from_a_snapshot_has_the_digest_of_cpython(chromium, site_address, capsys):
     visits = Visits(chromium, site_address)
     stage, first = visits.stage, visits.run_id()
@@ -60,7 +59,6 @@ def test_a_run_from_a_snapshot_has_the_digest_of_cpython(chromium, site_address,
     assert stage.errors == []
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("change", ["cut", "erased", "unconfirmed"])
 def test_a_snapshot_that_fails_is_replaced_and_the_run_continues(chromium, site_address, change):
     visits = Visits(chromium, site_address)
@@ -68,7 +66,6 @@ def test_a_snapshot_that_fails_is_replaced_and_the_run_continues(chromium, site_
     assert [visits.reload(change), visits.reload(), visits.run_id()] == [False, True, first]
 
 
-@pytest.mark.long
 def test_the_snapshot_follows_a_new_run(chromium, site_address):
     visits = Visits(chromium, site_address)
     first = visits.run_id()

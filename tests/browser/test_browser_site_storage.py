@@ -44,7 +44,6 @@ def test_an_embedded_exercise_says_that_a_reload_loses_it(chromium, site, site_a
     assert stage.errors == []
 
 
-@pytest.mark.long
 def test_safari_is_told_once_the_visitor_has_changed_the_cluster(chromium, site, site_address):
     site.begin_again()
     stage = visitor(chromium, site_address, site, user_agent=SAFARI)

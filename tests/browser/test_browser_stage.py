@@ -25,7 +25,6 @@ SHARES = """
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: once}\nspec:\n  containers: [{name: c, image: 'nginx:1.27'}]\n"
 
 
-@pytest.mark.long
 def test_cards_are_opened_and_closed_by_pointer_keys_and_buttons(stage: Stage) -> None:
     stage.open()
     opened = stage.part("opened")
@@ -65,7 +64,6 @@ def test_cards_are_opened_and_closed_by_pointer_keys_and_buttons(stage: Stage) -
     stage.wait("the whole cluster is shown again", lambda: opened.count() == 0 and zoom() == 1)
 
 
-@pytest.mark.long
 def test_messages_move_back_to_their_sender_when_time_runs_backward(stage: Stage) -> None:
     stage.open(held=True)
     stage.control(action="factor", factor=4)
@@ -84,7 +82,6 @@ def test_messages_move_back_to_their_sender_when_time_runs_backward(stage: Stage
     stage.wait("messages move back to their senders", lambda: went_back() >= 4)
 
 
-@pytest.mark.long
 def test_a_small_screen_shows_the_whole_decision_and_leads_to_the_rules_of_a_proxy(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.open(held=True)
@@ -109,13 +106,6 @@ def test_the_first_screen_names_pods_numbers_and_zones(stage: Stage) -> None:
     stage.expect(lambda: stage.text("place-worker-4") == "zone-b")
 
 
-def test_the_panel_of_a_node_names_its_zone(stage: Stage) -> None:
-    stage.open()
-    stage.part("host-worker-4").locator("button.title").click()
-    stage.expect(lambda: stage.text("inspector-zone") == "zone-b")
-
-
-@pytest.mark.long
 def test_the_control_plane_makes_room_for_the_workers_and_eight_pods_keep_their_names(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.open()

@@ -40,7 +40,6 @@ def open_map(stage):
     return stage.page.locator("[data-host=worker-3]")
 
 
-@pytest.mark.long
 def test_nothing_moves_through_a_creation_a_crash_a_partition_and_a_drain(stage):
     worker = open_map(stage)
     stage.part("add-shop").click()
@@ -73,7 +72,6 @@ def test_nothing_moves_through_a_creation_a_crash_a_partition_and_a_drain(stage)
     assert stage.page.evaluate("[...moved]") == []
 
 
-@pytest.mark.long
 def test_an_application_has_one_paint_and_a_long_sentence_can_be_read_on_a_phone(stage):
     open_map(stage)
     stage.part("add-shop").click()
@@ -107,7 +105,6 @@ def test_a_deleted_pod_stays_crossed_out_in_its_slot(stage):
     stage.advance_until("it is gone", lambda: pod.locator(".fig-struck").count() == 1)
 
 
-@pytest.mark.long
 def test_every_fault_that_a_plain_worker_can_have_is_named_on_it(stage):
     worker, said = open_map(stage), set()
     stage.pause()

@@ -49,7 +49,6 @@ def test_a_clicker_steps_through_a_story_and_a_click_in_an_earlier_step_branches
     stage.expect(lambda: stage.part("story-step").first.get_attribute("title") == "Repair", "its story is told")
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("language", "rate"), [("en", 20), ("ko", 12)])
 @pytest.mark.parametrize(("click", "most_s"), [("first-pod", 35), ("first-leader", 35), ("first-crash", 60)])
 def test_each_sentence_is_heard_once_and_stays_long_enough(stage, language, rate, click, most_s):
@@ -68,7 +67,6 @@ def test_each_sentence_is_heard_once_and_stays_long_enough(stage, language, rate
     assert (heard[-1][1] - heard[0][1]) / 1000 + len(heard[-1][0]) / rate <= most_s
 
 
-@pytest.mark.long
 def test_a_click_while_holding_the_latest_step_plays_on_and_the_history_replays_after_a_reload(stage):
     open_overview(stage)
     stage.apply(POD)

@@ -124,9 +124,30 @@ def broken_text(stage, is_presenting):
     return [*found["problems"], *small]
 
 
-@pytest.mark.long
+def broken_at_hand(stage):
+    for size in SIZES:
+        for language in ("ko", "en"):
+            stage.set_appearance(size, "light", language)
+            yield from ((size, language, each) for each in stage.at_rest(lambda: broken_text(stage, False)))
+
+
+def broken_when_presented(stage):
+    """Also yields what the presenter's controls cover."""
+    stage.page.keyboard.press("p")
+    stage.expect(stage.page.locator(".presenting").count)
+    for language in ("ko", "en"):
+        stage.page.keyboard.press("l")
+        stage.expect(lambda language=language: stage.appearance()[1] == language)
+        stage.page.mouse.move(5, 300 + ord(language[0]))
+        stage.expect(stage.part("present-controls").count)
+        found = stage.at_rest(lambda: [*broken_text(stage, True), *stage.page.evaluate(COVERED)])
+        yield from ((language, each) for each in found)
+    stage.page.keyboard.press("p")
+    stage.expect(lambda: not stage.page.locator(".presenting").count())
+
+
 @pytest.mark.parametrize("kind", STORIES)
-def test_a_story_shows_its_subject_on_a_steady_map_without_broken_text(stage, kind):
+def test_a_story_shows_its_subject_on_a_steady_map_with_whole_text_also_when_presented(stage, kind):
     start, expected = STORIES[kind]
     open_shop(stage)
     stage.page.evaluate(WATCH)
@@ -135,34 +156,11 @@ def test_a_story_shows_its_subject_on_a_steady_map_without_broken_text(stage, ki
     assert stage.page.evaluate("[...moved]") == []
     words, wrong = "", []
     for number in show_steps(stage):
-        for size in SIZES:
-            for language in ("ko", "en"):
-                stage.set_appearance(size, "light", language)
-                wrong += [(number, size, language, each) for each in stage.at_rest(lambda: broken_text(stage, False))]
+        wrong += [(number, *each) for each in broken_at_hand(stage)]
         stage.set_appearance(SIZES[0], "light", "en")
         words += stage.shown("overview")
+        wrong += [(number, "presented", *each) for each in broken_when_presented(stage)]
     assert wrong == [] and expected in words
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("kind", STORIES)
-def test_a_presented_story_has_large_whole_text_and_nothing_covers_it(stage, kind):
-    open_shop(stage)
-    STORIES[kind][0](stage)
-    finish(stage, 10)
-    steps = show_steps(stage)
-    wrong = []
-    for number in steps:
-        if not stage.page.locator(".presenting").count():
-            stage.page.keyboard.press("p")
-        for language in ("ko", "en"):
-            stage.page.keyboard.press("l")
-            stage.expect(lambda language=language: stage.appearance()[1] == language)
-            stage.page.mouse.move(5 + number, 300 + len(wrong) + ord(language[0]))
-            stage.expect(stage.part("present-controls").count)
-            found = stage.at_rest(lambda: [*broken_text(stage, True), *stage.page.evaluate(COVERED)])
-            wrong += [(number, language, each) for each in found]
-    assert wrong == []
 
 
 def test_a_menu_gives_way_to_its_story_and_a_request_leaves_the_subject_free(stage):

@@ -70,7 +70,6 @@ def test_the_lectures_commands_run_while_the_stage_is_visible(stage: Stage) -> N
     stage.expect(lambda: stage.part("terminal-drawer").count() == 0)
 
 
-@pytest.mark.long
 def test_a_terminal_that_is_moved_in_a_busy_browser_still_follows_its_output(stage: Stage) -> None:
     stage.page.add_init_script(f"({BUSY})()")
     stage.open()
@@ -102,7 +101,6 @@ def open_terminal_in_the_past(stage: Stage) -> None:
     stage.page.locator(".xterm-helper-textarea").focus()
 
 
-@pytest.mark.long
 def test_a_line_typed_while_the_branch_is_being_made_runs_there_too(stage: Stage) -> None:
     open_terminal_in_the_past(stage)
     forks = []
@@ -115,7 +113,6 @@ def test_a_line_typed_while_the_branch_is_being_made_runs_there_too(stage: Stage
     stage.expect(lambda: "No resources found in default namespace." in printed(stage).partition("typed 2nd")[0])
 
 
-@pytest.mark.long
 def test_a_command_typed_in_the_past_branches_the_run_and_acts_there(stage: Stage) -> None:
     open_terminal_in_the_past(stage)
     type_line(stage, "kubectl get deployments")

@@ -15,7 +15,6 @@ def start_pod(stage: Stage, name: str) -> None:
     stage.advance(10)
 
 
-@pytest.mark.long
 def test_an_error_stays_in_the_yaml_dialog(stage: Stage) -> None:
     stage.open()
     stage.pause()
@@ -26,7 +25,6 @@ def test_an_error_stays_in_the_yaml_dialog(stage: Stage) -> None:
     stage.keeps(lambda: stage.shown("yaml-error") == error, "the error stays")
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("tab", "name"), [("list", "event"), ("logs", "log")])
 def test_a_list_that_was_scrolled_up_does_not_jump_to_its_end(stage: Stage, tab: str, name: str) -> None:
     stage.open()

@@ -13,7 +13,7 @@ from orrery.chaos.etcd.random_faults import random_faults
 from orrery.chaos.outcome import SeedTotals
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_no_guarantee_is_broken_under_random_faults() -> None:
     totals = SeedTotals()
     for seed in range(4):

@@ -28,7 +28,6 @@ def test_no_guarantee_is_broken_under_random_faults(seed: int) -> None:
     assert sum(outcome.injected.values()) > 5 and outcome.facts["evict"] > 0
 
 
-@pytest.mark.long
 def test_people_can_change_everything_without_faults() -> None:
     assert people_change_workloads() == []
 
@@ -55,6 +54,5 @@ def test_two_owners_of_an_ipv6_address_are_found(monkeypatch: pytest.MonkeyPatch
     assert {each.invariant for each in checker.broken} == {"SinglePodIP", "SingleServiceAddress"}
 
 
-@pytest.mark.long
 def test_the_same_seed_gives_the_same_run() -> None:
     assert run(5, members=1) == run(5, members=1)

@@ -1,7 +1,6 @@
 """What the page is told agrees with real requests. The scripts are cases that the search has found."""
 
 import pytest
-from samples import one_in
 
 from orrery.chaos.diagnosis import profile
 from orrery.chaos.mutants import MUTANTS
@@ -19,7 +18,7 @@ def script(*mishaps):
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize(("seed", "mishaps"), one_in(6, [
+@pytest.mark.parametrize(("seed", "mishaps"), [
     (2, None),
     (8, script("0 wrong-port frontend 40", "22 crash-process worker-3/containerd 65", "44 drain worker-2 0")),
     (19, script("0 no-replicas orders 65", "6 no-selector stock 40")),
@@ -39,7 +38,7 @@ def script(*mishaps):
     (93013, script("0 crash-process cp-1/kube-controller-manager 15", "3 click-delete-object orders 0")),
     (94013, script("0 isolate worker-4 65", "31 click-selector prices 20")),
     (0, script("0 no-selector cart 40", "6 delete-pod cart 0")),
-], is_row=True))
+])
 def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed, mishaps):
     outcome = profile.run(seed, 1, mishaps)
     assert outcome.broken == ()
@@ -47,7 +46,7 @@ def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed, mish
     assert outcome.facts[profile.UNKNOWN] == outcome.facts.get(profile.IN_VAIN, 0) == 0
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_an_outage_may_be_blamed_on_the_click_that_undoes_another():
     outcome = profile.run(750185, 3, script("0 delete-pod orders 40", "3 click-select-nodes orders 40"))
     assert outcome.broken == () and outcome.facts[profile.OUTAGES] > 0
@@ -83,7 +82,7 @@ def test_services_and_clients_that_a_click_has_added_raise_no_false_alarm(seed, 
     assert profile.run(seed, 1, mishaps).broken == ()
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_failure_prints_the_fewest_mishaps_that_repeat_it(capsys):
     with MUTANTS["policies-are-not-foreseen"].plant():
         assert run(["chaos", "--profile", "diagnosis", "--first", "6", "--seeds", "1"]) == 1

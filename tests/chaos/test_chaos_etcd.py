@@ -13,7 +13,6 @@ pytestmark = pytest.mark.integration
 HOSTS = ("cp-1", "cp-2", "cp-3")
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("members", "seeds"), [(3, 12), (5, 2), (1, 3)])
 def test_no_guarantee_is_broken_under_random_faults(members: int, seeds: int) -> None:
     tally = SeedTotals()

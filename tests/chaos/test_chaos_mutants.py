@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from samples import one_in
 
 from orrery.chaos.control import control
 from orrery.chaos.mutants import MAX_SEEDS, MUTANTS, hunt
@@ -11,30 +10,36 @@ from orrery.chaos.mutants import MAX_SEEDS, MUTANTS, hunt
 pytestmark = pytest.mark.integration
 
 QUICK = ("raft", "etcd", "scheduler", "api")
-OF_ONE_COMPONENT = [name for name, mutant in MUTANTS.items() if mutant.profile in QUICK]
-OF_A_CLUSTER = [name for name in MUTANTS if name not in OF_ONE_COMPONENT]
+IN_THE_DIAGNOSIS = [name for name, mutant in MUTANTS.items() if mutant.profile == "diagnosis"]
 
 
-@pytest.mark.parametrize("name", [*OF_ONE_COMPONENT, *one_in(4, OF_A_CLUSTER)])
-def test_each_planted_bug_is_found(name: str) -> None:
-    found = hunt(MUTANTS[name], most_seeds=3 if MUTANTS[name].profile == "diagnosis" else MAX_SEEDS)
+def assert_is_found(name: str, most_seeds: int) -> None:
+    found = hunt(MUTANTS[name], most_seeds=most_seeds)
     assert found.broken is not None, f"{name} was not found: {MUTANTS[name].sentence}"
 
 
-@pytest.mark.long
+@pytest.mark.parametrize("name", [name for name in MUTANTS if name not in IN_THE_DIAGNOSIS])
+def test_each_planted_bug_is_found(name: str) -> None:
+    assert_is_found(name, MAX_SEEDS)
+
+
+@pytest.mark.parametrize("name", IN_THE_DIAGNOSIS)
+def test_each_planted_bug_in_the_diagnosis_is_found(name: str) -> None:
+    assert_is_found(name, 3)
+
+
 def test_nothing_is_found_without_a_planted_bug() -> None:
     runs, broken = control(40, QUICK)
     assert broken == []
     assert runs >= 50
 
 
-@pytest.mark.long
 def test_nothing_is_found_in_whole_clusters_without_a_planted_bug() -> None:
     assert control(1, ["cluster"]) == (6, [])
 
 
 def test_every_bug_can_still_be_planted() -> None:
-    """Most are hunted only in the long tests, which would notice a renamed function much later."""
+    """Some are hunted only by the weekly tests, which would notice a renamed function much later."""
     stale = []
     for name, mutant in MUTANTS.items():
         try:
@@ -50,7 +55,6 @@ def test_there_are_at_least_70_planted_bugs() -> None:
     assert all(mutant.sentence and " " not in mutant.name for mutant in MUTANTS.values())
 
 
-@pytest.mark.long
 def test_a_planted_bug_is_removed_afterwards() -> None:
     mutant = MUTANTS["vote-twice"]
     with mutant.plant():

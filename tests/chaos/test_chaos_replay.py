@@ -40,7 +40,7 @@ def faults_of(document: RunDocument) -> list[str]:
     return [item.payload["name"] for item in document.inputs if item.kind == "fault"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_replayed_failure_has_the_same_digest_when_it_is_opened() -> None:
     run = replay_failure(FAILURE, seeds=1)
     code = to_code(run.document)
@@ -53,7 +53,7 @@ def test_a_replayed_failure_has_the_same_digest_when_it_is_opened() -> None:
     assert opens(opened)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_searchs_faults_become_cluster_faults_and_differences_are_noted() -> None:
     """A crash during a write becomes a power failure while written data is not yet synced."""
     script = (
@@ -90,7 +90,7 @@ def test_every_fault_of_the_search_is_replayed_or_noted_as_missing() -> None:
         assert steps or notes, kind
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_events_between_two_inputs_at_the_same_time_are_replayed() -> None:
     simulation = Simulation(3, cluster_for(3))
     kernel = simulation.kernel

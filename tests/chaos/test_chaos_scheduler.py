@@ -9,7 +9,7 @@ from orrery.chaos.scheduler import profile
 from orrery.chaos.scheduler.reference_filters import ClusterState, needs, obstacles
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_hundred_scenarios_break_no_invariant() -> None:
     outcomes = [profile.run(seed) for seed in range(100)]
     assert [outcome for outcome in outcomes if outcome.broken] == []

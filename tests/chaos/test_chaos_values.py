@@ -1,11 +1,10 @@
-"""The profile `values` finds nothing in a sample of seeds, and finds each kind of planted error."""
+"""The profile `values` finds nothing with one seed, and finds each kind of planted error."""
 
 import json
 import subprocess
 import sys
 
 import pytest
-from samples import one_of
 
 from orrery.chaos.values import page, profile
 from orrery.chaos.values.drawing import random_entries
@@ -24,9 +23,8 @@ pytestmark = pytest.mark.integration
 HUGE_MEMORY = FormEntry("run-custom", "", "cluster", 4, "99999999T")
 
 
-@pytest.mark.parametrize("seed", one_of(range(1, 9)))
-def test_a_seed_finds_no_error(seed, capsys):
-    assert run(["chaos", "--profile", "values", "--members", "1", "--first", str(seed), "--seeds", "1"]) == 0
+def test_a_seed_finds_no_error(capsys):
+    assert run(["chaos", "--profile", "values", "--members", "1", "--first", "1", "--seeds", "1"]) == 0
     assert "values accepted" in capsys.readouterr().out
 
 

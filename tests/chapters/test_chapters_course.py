@@ -4,7 +4,6 @@ import re
 
 import pytest
 from pydantic import BaseModel
-from samples import one_of
 
 from orrery.teaching.chapters.library import built_in_chapters, built_in_course
 from orrery.teaching.chapters.terms import TERM, unknown_terms
@@ -42,7 +41,7 @@ def test_there_are_twelve_chapters_with_the_same_rhythm_in_both_languages():
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("name", one_of(IDS))
+@pytest.mark.parametrize("name", IDS)
 def test_a_chapter_plays_with_its_solutions_and_usual_mistakes(name):
     chapter = next(each for each in built_in_chapters() if each.id == name)
     played = play_ways(chapter, 1)

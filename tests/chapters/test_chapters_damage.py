@@ -111,7 +111,6 @@ class Learner:
         return lines
 
 
-@pytest.mark.long
 def test_a_task_is_not_done_without_its_service_and_one_step_back_finishes_the_chapter():
     learner = Learner("services").reach("unlabel")
     assert learner.checks == 0
@@ -131,17 +130,15 @@ def test_a_task_is_not_done_without_its_service_and_one_step_back_finishes_the_c
 
 @pytest.mark.parametrize(("chapter", "step", "line", "said"), [
     ("resources", "request", "rm report.yaml shop.yaml", "The file `report.yaml` is missing. Step 4 will"),
-    *(pytest.param(*each, marks=pytest.mark.long) for each in (
-        ("pods", "inside", "kubectl delete pod shop", "The Pod `shop` has been deleted. This step will"),
-        ("pods", "run", "ssh worker-1 poweroff; ssh worker-2 systemctl stop kubelet",
-         "The machine `worker-1` is down. `kubelet` is not running on `worker-2`."),
-        ("pods", "nodes", "kubectl create quota none --hard=pods=0", "The ResourceQuota `none` is not expected"),
-        ("pods", "list", "kubectl exec -it shop -- sh\nrm -r /usr/share/nginx", "because of `rm -r /usr/share/nginx`"),
-        ("services", "labels", "kubectl scale deploy shop --replicas=0", "The Deployment `shop` is not in the state"),
-        ("probes", "readiness", "kubectl delete pod visitors --now", "The Pod `visitors` has been deleted"),
-        ("yaml", "file", "kubectl config set-context --current --namespace=x", "The file `.kube/config` is not"),
-        ("yaml", "file", "echo > shop.yaml", "The file `shop.yaml` is not in the state"),
-    )),
+    ("pods", "inside", "kubectl delete pod shop", "The Pod `shop` has been deleted. This step will"),
+    ("pods", "run", "ssh worker-1 poweroff; ssh worker-2 systemctl stop kubelet",
+     "The machine `worker-1` is down. `kubelet` is not running on `worker-2`."),
+    ("pods", "nodes", "kubectl create quota none --hard=pods=0", "The ResourceQuota `none` is not expected"),
+    ("pods", "list", "kubectl exec -it shop -- sh\nrm -r /usr/share/nginx", "because of `rm -r /usr/share/nginx`"),
+    ("services", "labels", "kubectl scale deploy shop --replicas=0", "The Deployment `shop` is not in the state"),
+    ("probes", "readiness", "kubectl delete pod visitors --now", "The Pod `visitors` has been deleted"),
+    ("yaml", "file", "kubectl config set-context --current --namespace=x", "The file `.kube/config` is not"),
+    ("yaml", "file", "echo > shop.yaml", "The file `shop.yaml` is not in the state"),
 ])
 def test_the_damage_is_named(chapter, step, line, said):
     learner = Learner(chapter).reach(step)
@@ -191,7 +188,6 @@ def test_a_wrong_edit_for_the_task_raises_no_alarm_until_the_solution_is_shown()
     assert "`shop.yaml`" in learner.step.damage.text.en
 
 
-@pytest.mark.long
 def test_a_solution_may_use_a_variable_from_an_earlier_step():
     text = OWN.replace("Hello.", "Hello., task: Name it., type: [A=cm], until: last.ok").replace("get cm", "get $A")
     learner = Learner(*read(text).lesson.exercises.values()).reach("read")
@@ -225,7 +221,6 @@ def test_a_placeholder_is_noticed_in_a_file_and_in_a_command_that_succeeds():
     assert f"'{placeholders.WORDS}'" in page.read_text()
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("name", IDS)
 def test_no_damage_is_found_after_any_command_of_the_solutions(name):
     learner = Learner(name, seed=2)
@@ -239,7 +234,6 @@ def test_no_damage_is_found_after_any_command_of_the_solutions(name):
         learner.ask("next")
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("name", IDS)
 def test_a_chapter_can_be_finished_after_deletions_before_random_steps(name):
     learner, chance, returns = Learner(name), random.Random(name), 0

@@ -176,7 +176,7 @@ def test_a_check_without_workloads_prints_its_report_and_the_pipeline(tmp_path):
     assert done.stderr.endswith("; run: kubectl kustomize prod | orrery check -\n")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_server_opens_the_input_without_its_secrets(tmp_path):
     secret = {
         "apiVersion": "v1", "kind": "Secret", "metadata": {"name": "keys"}, "stringData": {"a": "plum-orchard-77"}

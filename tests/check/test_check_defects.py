@@ -17,7 +17,6 @@ from own_applications import (
     text_of,
     workload,
 )
-from samples import one_in
 
 from orrery.check.defects.rejections import repeated_keys
 from orrery.check.defects.rules import defects_in
@@ -326,7 +325,7 @@ CASES = {
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("name", one_in(3, CASES))
+@pytest.mark.parametrize("name", CASES)
 def test_a_defect_is_an_error_only_if_the_manifests_prove_it(name):
     objects, verdict, said = CASES[name]
     settled = settle_first_placement(prepared(*objects, nodes={"workers": [{"name": "w1"}, {"name": "w2"}]}))

@@ -16,7 +16,6 @@ from own_applications import (
     text_of,
     workload,
 )
-from samples import one_in
 
 from orrery.check.formats.page import as_view
 from orrery.check.input.documents import SourceText, UnusableInput
@@ -66,7 +65,7 @@ def test_a_fix_does_what_the_report_says():
     assert after.state == "partly" and abs(after.span_ns - finding.fix.after.span_ns) < 15 * SECOND
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize(("cause", "objects", "nodes", "added"), [
     ("budget-blocks", [*sound("web")[:2], budget("web", minAvailable=2)], None, "maxUnavailable: 1"),
     ("no-prestop", sound("web", lifecycle=None), None, "preStop"),
@@ -84,7 +83,7 @@ def test_each_kind_of_fix_is_found(cause, objects, nodes, added):
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("in_place", one_in(2, [False, True]))
+@pytest.mark.parametrize("in_place", [False, True])
 def test_an_upgrade_is_also_tried_in_the_order_that_is_worst_for_a_slow_service(in_place):
     probe = {"readinessProbe": {"tcpSocket": {"port": 8080}, "initialDelaySeconds": 90}}
     nodes = [{"name": f"w{number}", "zone": f"z{number}", "labels": {"web": str(number % 3)}} for number in range(4)]
@@ -168,7 +167,7 @@ def test_untidy_manifests_run_with_placeholders_and_a_probe_on_an_undeclared_por
     assert any("options" in each and "keys" in each for each in report.assumptions)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_pods_whose_probes_follow_a_lost_service_are_not_blamed_for_their_places():
     probe = {"exec": {"command": ["wget", "-qO-", "-T", "1", "http://cart"]}, "periodSeconds": 5}
     report = checked(*sound("web", image="nginx:1.27-alpine", readinessProbe=probe, ports=None)[::2],
@@ -231,7 +230,7 @@ def naming(url):
     return sound("front", env=[{"name": "URL", "value": url}])
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_client_of_one_pod_gains_nothing_from_the_others():
     db = workload("db", 2, kind="StatefulSet", pod=spread("db"), serviceName="db")
     headless = {**service("db"), "spec": {**service("db")["spec"], "clusterIP": "None"}}
@@ -241,20 +240,20 @@ def test_a_client_of_one_pod_gains_nothing_from_the_others():
     assert [(each.state, each.span_ns) for each in lost] == [("down", None), ("needs", None)]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_service_that_clients_miss_without_any_failure_is_not_called_sound():
     web = {**service("web"), "spec": service("web")["spec"] | {"internalTrafficPolicy": "Local"}}
     report = checked(workload("web"), web, *naming("http://web"), quick=True)
     assert {each.cause: each.severity for each in report.findings}["local-traffic"] == "error"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_port_that_only_stands_in_a_text_does_not_keep_a_service_from_being_checked():
     report = checked(workload("web"), service("web"), *naming("http://web:81"), quick=True)
     assert [each.aspect for each in report.unchecked] == ["web:81"] and ("one-replica", "web") in causes_in(report)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_service_whose_clients_ask_for_a_pod_that_it_lacks_is_not_called_sound():
     db = workload("db", 2, kind="StatefulSet", serviceName="db")
     headless = {**service("db"), "spec": {**service("db")["spec"], "clusterIP": "None"}}
@@ -262,7 +261,7 @@ def test_a_service_whose_clients_ask_for_a_pod_that_it_lacks_is_not_called_sound
     assert "db-2" in {each.subject: each.reason for each in report.unchecked}["default/Service/db"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_service_whose_image_calls_a_missing_one_is_not_called_sound():
     image = {"apiVersion": "orrery.dev/v1", "kind": "Image", "metadata": {"name": "my/web"}}
     web = workload("web", container={"image": "my/web:1", "readinessProbe": {"tcpSocket": {"port": 8080}}})

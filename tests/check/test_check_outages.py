@@ -5,7 +5,6 @@
 
 import pytest
 from own_applications import OUTAGES, checked, fixed_objects, has_its_cause, outage, prepared
-from samples import one_of
 
 from orrery.check.copiers import LocalCopier
 from orrery.check.pipeline import check
@@ -45,7 +44,7 @@ def placements_until_found(case):
     return None
 
 
-@pytest.mark.parametrize("name", one_of(sorted(NAMES, key=MISSED.__contains__)))
+@pytest.mark.parametrize("name", sorted(NAMES, key=MISSED.__contains__))
 def test_the_broken_input_gets_its_cause_and_the_fixed_one_does_not(name):
     case = outage(name)
     placements = placements_until_found(case)

@@ -20,7 +20,7 @@ def answer(**request):
     return json.loads(lines[-1])
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_fix_changes_the_running_pods_of_a_dump():
     files = [{"name": "dump.yaml", "text": text_of(*large_dump(3, 1)), "is_found": False}]
     first = answer(files=files)["findings"][0]
@@ -29,7 +29,7 @@ def test_a_fix_changes_the_running_pods_of_a_dump():
     assert after["rows"][0]["cells"][0]["effect"]["state"] == "partly"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_demo_shop_is_the_example_and_its_sentences_have_both_languages():
     report = answer(is_example=True)
     first = report["findings"][0]

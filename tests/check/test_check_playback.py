@@ -4,7 +4,6 @@ import math
 
 import pytest
 from own_applications import checked, prepared, service, workload
-from samples import one_in
 
 from orrery.check.plan import failure_named
 from orrery.check.playback_run import run_of
@@ -33,10 +32,10 @@ def let_pass(run, span_ns):
         run.kernel.run_until(end_ns)
 
 
-@pytest.mark.parametrize(("name", "nodes"), one_in(4, [
+@pytest.mark.parametrize(("name", "nodes"), [
     ("drain/{node}", ["w1", "w2"]), ("upgrade", ["w1-new", "w2-new"]), ("upgrade/in-place", ["w1", "w2"]),
     ("rollout/default/Deployment/cart", ["w1", "w2"]),
-], is_row=True))
+])
 def test_the_service_is_down_as_long_as_the_check_says(name, nodes):
     cart = workload("cart", container=SLOW, strategy={"type": "Recreate"})
     settled = settle_first_placement(prepared(cart, service("cart"), nodes=TWO_NODES))
@@ -75,7 +74,6 @@ def test_viewers_do_not_wait_in_real_time_for_the_new_machine_of_an_upgrade():
     assert run.projections.objects.get(NODES, "", "w1-new") is not None
 
 
-@pytest.mark.long
 def test_a_watched_upgrade_opens_shortly_before_the_outage():
     last = {"nodeSelector": {"turn": "last"}}
     nodes = {"workers": [{"name": "w1"}, {"name": "w2"}, {"name": "w3", "labels": {"turn": "last"}}]}

@@ -2,7 +2,6 @@
 
 import pytest
 from own_applications import calls, checked, ingress, other, service, settings, sound, workload
-from samples import one_in
 
 from orrery.check.baseline import parse_baseline, with_baseline
 from orrery.check.formats.json_report import as_json
@@ -48,20 +47,18 @@ CHANGES = {
 }
 
 
-@pytest.mark.parametrize("name", one_in(2, CHANGES))
+@pytest.mark.parametrize("name", CHANGES)
 def test_the_gate_judges_a_change(name, baseline):
     objects, code, said = CHANGES[name]
     report = with_baseline(report_of(*objects), baseline)
     assert report.exit_code(STRICT) == code and said in headline(report)
 
 
-@pytest.mark.long
 def test_pointing_a_route_at_a_known_single_replica_is_worse():
     before, after = (report_of(*CART, *WEB, ingress(name) | {"metadata": {"name": "shop"}}) for name in ("web", "cart"))
     assert with_baseline(after, saved(before)).exit_code(STRICT) == 1
 
 
-@pytest.mark.long
 def test_one_known_outage_does_not_hide_a_new_dependency_on_another():
     mail = workload("mail"), service("mail")
     before, after = (
@@ -71,7 +68,6 @@ def test_one_known_outage_does_not_hide_a_new_dependency_on_another():
     assert "1 new or worse error" in headline(with_baseline(after, saved(before)))
 
 
-@pytest.mark.long
 def test_a_policy_may_admit_more_clients_but_not_fewer():
     def admitting(*names):
         peers = [{"namespaceSelector": {"matchLabels": {"team": name}}} for name in names]
@@ -83,7 +79,6 @@ def test_a_policy_may_admit_more_clients_but_not_fewer():
     assert with_baseline(narrow, saved(wide)).exit_code(STRICT) == 1
 
 
-@pytest.mark.long
 def test_egress_may_be_opened_but_not_closed():
     def allowing(*ports):
         spec = {"podSelector": {}, "policyTypes": ["Egress"], "egress": [{"ports": [{"port": each} for each in ports]}]}

@@ -7,7 +7,6 @@ import random
 
 import pytest
 from own_applications import budget, checked, exported, prepared, service, spread, workload
-from samples import one_in
 
 from orrery.check.settled_cluster import settle_first_placement
 from orrery.kernel import SECOND
@@ -42,7 +41,7 @@ def verdicts(report):
     return {(each.cause, each.subject) for each in report.findings}
 
 
-@pytest.mark.parametrize("seed", one_in(8, range(8)))
+@pytest.mark.parametrize("seed", range(8))
 def test_verdicts_are_equal_and_durations_near(seed):
     objects = [*random_application(seed), budget("nothing", maxUnavailable=1)]  # a dump without any has no drains
     fast = checked(*objects, nodes=NODES)

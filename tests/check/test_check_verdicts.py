@@ -15,7 +15,6 @@ from own_applications import (
     spread,
     workload,
 )
-from samples import one_in
 
 from orrery.kernel import SECOND
 
@@ -47,7 +46,6 @@ def test_recreate_is_deliberate_for_one_replica_with_a_claim():
     assert causes_in(checked(web, service("web"), claim | {"spec": DISK}, quick=True)) == [("one-replica", "web")]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("fields", "found"), [({}, [("unready-endpoints", "error")]), ({"clusterIP": "None"}, [])])
 def test_unready_pods_count_once_unless_they_are_published_for_peers(fields, found):
     services = (service(name, selector={"app": "db"}, publishNotReadyAddresses=True, **fields) for name in "ab")
@@ -72,7 +70,6 @@ def test_a_load_balancer_with_local_traffic_needs_a_longer_delay():
     assert finding.cause == "no-prestop" and "seconds: 15" in "".join(finding.fix.fix.diff)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("address", "count"), [("127.0.0.1:5432", 1), ("127.0.0.1:8080", 0)])
 def test_a_sidecar_must_outlive_the_server_that_calls_it(address, count):
     web, *others = sound("web", env=[{"name": "DB", "value": address}])
@@ -83,7 +80,6 @@ def test_a_sidecar_must_outlive_the_server_that_calls_it(address, count):
     assert all("proxy" in each.sentence and each.fix for each in report.findings)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("addresses", "found"), [("db-0:80,db-1:80,db-2:80", []), ("db-0:80", [("named-pod", "db")])])
 def test_the_service_of_one_member_counts_only_for_a_client_without_others(addresses, found):
     client = sound("web", env=[{"name": "STORE", "value": addresses}])
@@ -92,30 +88,29 @@ def test_the_service_of_one_member_counts_only_for_a_client_without_others(addre
     assert effects_of(report, "web")["lose-node"].state == ("needs" if found else "partly")
 
 
-@pytest.mark.parametrize(("variables", "more", "named"), one_in(4, [
+@pytest.mark.parametrize(("variables", "more", "named"), [
     ({"USERS": "db-0.db:8080", "ORDERS": "db-1.db:8080"}, [], ["db-0, db-1"]),
     ({"USERS": "db-0.db:8080", "ORDERS": "db-1.db:8080"}, [settings(leastReady={"db": 2})], []),
     ({"DB_0": "db-0:80", "DB_1": "db-1:80"}, MEMBERS, ["db-0, db-1"]),
     ({"INITIAL_PRIMARY_HOST": "db-0.db"}, [], ["db-0"]),
     ({"WRITE": "db-0.db:8080", "READ": "db:8080"}, [], ["db-0"]),
     ({"SHARDS": "db-0.db:8080,db-1.db:8080"}, [], ["db-0, db-1"]), ({"SEEDS": "db-0.db:8080,db-1.db:8080"}, [], []),
-], is_row=True))
+])
 def test_a_client_that_singles_out_members_does_not_get_a_clean_report(variables, more, named):
     client = sound("web", env=[{"name": name, "value": value} for name, value in variables.items()])
     report = checked(*store(), service("db", clusterIP="None"), *client, *more, nodes=NODES, quick=True)
     assert [each.reason.partition(" by name")[0].removeprefix("it connects to ") for each in report.unchecked] == named
 
 
-@pytest.mark.parametrize(("image", "replicas", "more", "found", "asks"), one_in(2, [
+@pytest.mark.parametrize(("image", "replicas", "more", "found", "asks"), [
     ("example.com/etcd:3", 2, [], [("no-quorum", "error")], False), ("example.com/etcd:3", 3, [], [], False),
     ("example.com/etcd:3", 2, [settings(leastReady={"db": 1})], [], False), ("example.com/kafka:4", 2, [], [], True),
-], is_row=True))
+])
 def test_a_quorum_store_is_recognized(image, replicas, more, found, asks):
     report = checked(*store(replicas, image), service("db"), *more, nodes=NODES, quick=True)
     assert verdicts(report) == found and any("leastReady" in each.reason for each in report.unchecked) == asks
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("provisioner", "found"), [("rancher.io/local-path", ["pinned"]), ("ebs.csi.aws.com", [])])
 def test_a_local_disk_stays_on_its_node(provisioner, found):
     claim = {"metadata": {"name": "d"}, "spec": {**DISK, "storageClassName": "fast"}}
@@ -126,7 +121,6 @@ def test_a_local_disk_stays_on_its_node(provisioner, found):
     assert [each.cause for each in report.findings] == found
 
 
-@pytest.mark.long
 def test_overlapping_budgets_are_one_finding_in_all_placements():
     second = budget("web", maxUnavailable=1) | {"metadata": {"name": "all"}}
     assert causes_in(checked(*sound("web"), second, nodes=NODES, placements=3)) == [("budget-blocks", "all")]
@@ -141,7 +135,6 @@ def test_a_slow_init_container_is_waited_for_and_a_route_follows_its_backend():
     assert "Ingress to-web" in report.findings[0].sentence
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("objects", "cause"), [
     ([*store(), *MEMBERS, ingress("db-0")], "named-pod"),
     ([*store(), *MEMBERS, *sound("web", env=[
@@ -184,7 +177,6 @@ def test_pods_without_the_named_port_do_not_count_as_replicas():
     assert causes_in(report) == [("one-replica", "web")] and report.unchecked == ()
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("zones", "is_pinned"), [(("z0", "z1"), False), (("z0", "z0"), True)])
 def test_one_workload_for_each_zone_is_deliberate(zones, is_pinned):
     nodes = {"workers": [{"name": f"w{number}", "zone": f"z{number % 2}"} for number in range(4)]}
@@ -193,7 +185,6 @@ def test_one_workload_for_each_zone_is_deliberate(zones, is_pinned):
     assert (("pinned", "web-0") in causes_in(report)) == is_pinned
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("operator", ["Gt", "Lt"])
 def test_the_nodes_meet_a_numeric_affinity(operator):
     terms = [{"matchExpressions": [{"key": "example.com/generation", "operator": operator, "values": ["4"]}]}]
@@ -202,7 +193,6 @@ def test_the_nodes_meet_a_numeric_affinity(operator):
     assert causes_in(report) == [("one-replica", "web")]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("admitted", "state"), [("stable", "partly"), ("nobody", "down")])
 def test_a_service_is_down_only_if_a_policy_blocks_all_its_workloads(admitted, state):
     clients = behind_one_service(*(workload(name, container=calls("api")) for name in ("stable", "canary")))
@@ -214,7 +204,6 @@ def test_a_service_is_down_only_if_a_policy_blocks_all_its_workloads(admitted, s
     assert effects_of(report, "both")["rollout"].state == state and report.findings[0].severity == "error"
 
 
-@pytest.mark.long
 def test_a_shared_budget_is_not_blamed_for_a_pod_that_is_tied_to_a_replaced_node():
     members = (workload(f"m{n}", pod={"nodeSelector": {"kubernetes.io/hostname": f"w{n}"}}) for n in range(3))
     shared = other("policy/v1", "PodDisruptionBudget", "all", spec={"selector": {}, "maxUnavailable": 1})
@@ -222,7 +211,6 @@ def test_a_shared_budget_is_not_blamed_for_a_pod_that_is_tied_to_a_replaced_node
     assert {each.cause for each in report.findings} == {"pinned"} and report.findings[0].severity == "error"
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("most", "found"), [(1, []), (0, [("budget-blocks", "all")])])
 def test_a_shared_budget_is_not_blamed_for_pods_that_never_started_here(most, found):
     broken = workload("b", container={"image": "busybox", "command": ["false"]})
@@ -232,7 +220,6 @@ def test_a_shared_budget_is_not_blamed_for_pods_that_never_started_here(most, fo
     assert "default/PodDisruptionBudget/all" in [each.subject for each in report.unchecked]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("when", "found"), [("hook-succeeded", []), ("hook-failed", [("budget-blocks", "web")])])
 def test_a_hook_blocks_a_budget_only_if_it_is_kept(when, found):
     pod = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "example.com/migrate"}]}
@@ -241,7 +228,6 @@ def test_a_hook_blocks_a_budget_only_if_it_is_kept(when, found):
     assert causes_in(checked(*sound("web"), job, nodes=NODES, quick=True)) == found
 
 
-@pytest.mark.long
 def test_a_node_name_is_one_cause():
     report = checked(workload("web", 2, pod={"nodeName": "w0"}), service("web"), nodes=NODES, quick=True)
     assert causes_in(report) == [("pinned", "web")]
@@ -279,7 +265,6 @@ def test_a_rolling_update_is_not_blamed_for_a_missing_probe():
     assert causes_in(report) == [("no-readiness-probe", "web")]
 
 
-@pytest.mark.long
 def test_a_budget_that_allows_losing_the_quorum_is_not_called_clean():
     etcd = store(3, "example.com/etcd:3")[0]
     (part,) = checked(etcd, service("db"), budget("db", minAvailable=1), nodes=NODES, placements=2).unchecked

@@ -13,7 +13,7 @@ def test_both_sizes_are_compared_with_their_limits(monkeypatch: pytest.MonkeyPat
     assert (large.ratio, growth.ratio, large.target, growth.target) == (1.5, pytest.approx(0.13), 1, 1)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_there_is_a_figure_only_if_all_pods_become_ready(monkeypatch: pytest.MonkeyPatch) -> None:
     assert pod_start.cost(1, 3, print).scaled_ms > 0
     monkeypatch.setattr(pod_start, "GIVE_UP_NS", SECOND // 10)

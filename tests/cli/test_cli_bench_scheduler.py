@@ -34,7 +34,7 @@ def test_every_measured_pod_passes_through_the_whole_scheduling_path(workload: W
     assert outcome.pods_a_second > 0
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("workload", WORKLOADS, ids=lambda workload: workload.name)
 def test_the_decisions_of_every_workload_can_be_measured_separately(workload: Workload) -> None:
     assert scheduler_decisions.pods_a_second(workload.scaled(SMALL), 10, ALL_NODES) > 0

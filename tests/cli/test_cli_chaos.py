@@ -22,7 +22,7 @@ def test_the_summary_reports_speed_injected_faults_and_no_violation(capsys: pyte
     assert lines[-1] == "violations         0 seeds"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_failure_is_minimized_and_gives_exit_code_1(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -46,7 +46,7 @@ def test_a_failure_is_minimized_and_gives_exit_code_1(
     assert "orrery chaos --profile raft --members 3 --first 2 --seeds 1" in text
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize(
     ("profile", "bug", "seed", "claim"),
     [

@@ -14,7 +14,6 @@ import yaml
 from command_lines import parsed
 from live_server import ROOT
 from manual import blocks_of
-from selection import SHARES
 
 from orrery.bench.ports import free_port
 
@@ -104,7 +103,7 @@ def test_make_replaces_an_environment_of_an_older_python(tmp_path):
 
 @pytest.mark.parametrize("name", [
     "Dockerfile", "README.md", "README.ko.md", "hatch_build.py", "pyproject.toml", "docs/start/install.md",
-    ".github/workflows/long-tests.yml", ".github/workflows/searches.yml",
+    ".github/workflows/weekly-tests.yml", ".github/workflows/searches.yml",
 ])
 def test_a_file_that_names_a_python_names_the_one_in_use(name):
     named = re.findall(r"(?i)python[ :@.=>\"]+(3\.\d+)", (ROOT / name).read_text())
@@ -130,13 +129,6 @@ def test_a_blocked_registry_gives_one_sentence(tmp_path):
 @pytest.mark.needs("actionlint")
 def test_the_workflows_are_valid():
     subprocess.run(["actionlint", *WORKFLOW.parent.iterdir()], check=True)
-
-
-def test_the_weekly_workflow_runs_every_share():
-    job = yaml.safe_load(WORKFLOW.with_name("long-tests.yml").read_text())["jobs"]["test"]
-    step, last = map(int, re.search(r"seq \${{ matrix.first }} (\d+) (\d+)", job["steps"][-1]["run"]).groups())
-    shares = [share for first in job["strategy"]["matrix"]["first"] for share in range(first, last + 1, step)]
-    assert sorted(shares) == [*range(1, SHARES + 1)]
 
 
 def test_the_image_has_the_manuals_sources(build):

@@ -7,7 +7,6 @@ import subprocess
 import pytest
 from action_cases import STORIES
 from live_server import LiveServer
-from samples import one_of
 from waiting import HANG_S, until
 
 from orrery.images.addons.manifests import FOLDER, METRICS_SERVER_URL
@@ -15,7 +14,7 @@ from orrery.images.addons.manifests import FOLDER, METRICS_SERVER_URL
 pytestmark = [pytest.mark.integration, pytest.mark.clients, pytest.mark.needs("kubectl")]
 
 
-@pytest.mark.parametrize("story", one_of(STORIES))
+@pytest.mark.parametrize("story", STORIES)
 def test_the_lines_of_a_story_work(server: LiveServer, story: str) -> None:
     def bash(line):
         offline = line.replace(METRICS_SERVER_URL, str(FOLDER / "metrics-server.yaml"))

@@ -8,7 +8,6 @@ pytestmark = [pytest.mark.integration, pytest.mark.clients]
 SAMPLE = [("1.32", "6-nodes"), ("1.37", "5-access"), ("1.37", "8-helm")]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("version", "name"), SAMPLE)
 def test_the_commands_of_a_file_give_the_right_result(server: LiveServer, version: str, name: str) -> None:
     server.real_time(5)

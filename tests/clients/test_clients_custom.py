@@ -51,7 +51,6 @@ spec: {cronSpec: "* * * * */5"}
 """
 
 
-@pytest.mark.long
 @needs_kubectl
 def test_kubectl_works_with_a_custom_resource(server: LiveServer) -> None:
     kubectl = Kubectl(server)

@@ -23,7 +23,6 @@ from live_server import LiveServer
 from manual import BLOCK, BY_REAL_CLIENTS, DOCS, GUIDES, MANUAL, PRINTS, ROOT, blocks_of
 from manual_session import type_example
 from real_tools import tools
-from samples import one_in
 from waiting import HANG_S
 
 from orrery.bench.ports import free_port
@@ -40,10 +39,6 @@ LISTS = "compatibility.md"  # its `text` blocks list names
 CHECKED_WITH_OUTPUT = "orrery check examples/bookshop.yaml --fail-on never\n"  # by test_check_command.py
 USES_A_SERVER = DOCS / "workloads" / "script.md"  # its Python example
 CHANGE_ORRERY = ("add-a-controller.md", "add-an-image.md", "add-a-tool.md")
-LONG = (
-    "check.md", "check-in-ci.md", "extend-the-api.md", "find-bugs.md", "ingress.md", "large-class.md", "monitoring.md",
-    "requests.md", "script.md", "storage.md", "write-a-lesson.md", "write-an-exercise.md",
-)
 
 # These cannot run here: make (its targets are checked), what needs a Ray cluster, docker, and pip. `orrery serve` does
 # not end; it, `grade`, `site` and clips have their own tests.
@@ -100,10 +95,9 @@ def blocks(language: str) -> list[Any]:
         if language != "sh" and page.name in (LISTS, *CHANGE_ORRERY):
             continue
         is_example = page in GUIDES and language in ("sh", "text")
-        marks = [pytest.mark.long] if is_example and page.name in LONG else []
         for number, text in enumerate(["".join(texts)] if is_example and texts else texts, start=1):
             folder = "" if page.parent == ROOT else f"{page.parent.name}-"
-            found.append(pytest.param(page, text, id=f"{folder}{page.stem}-{number}", marks=marks))
+            found.append(pytest.param(page, text, id=f"{folder}{page.stem}-{number}"))
     return found
 
 
@@ -201,7 +195,7 @@ SERVERS = [
 ]
 
 
-@pytest.mark.parametrize("arguments", one_in(4, SERVERS))
+@pytest.mark.parametrize("arguments", SERVERS)
 def test_a_server_starts(arguments: str, folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(folder)
     live = LiveServer(tmp_path, *shlex.split(arguments, comments=True), "--host", "127.0.0.1")

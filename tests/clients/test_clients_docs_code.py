@@ -15,7 +15,7 @@ from orrery.controllers.registry import CONTROLLERS
 from orrery.images.catalogue import BUILT_IN
 from orrery.terminal import surroundings
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.integration
 
 
 def code_of(guide: str) -> dict[str, Any]:

@@ -196,7 +196,7 @@ def _refused(text: str) -> str:
     return text.replace("Error: EOF", "Error: etcdserver: rpc not supported for learner")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_learner_joins_refuses_most_requests_and_is_promoted(pair: Pair) -> None:
     pair.settle()
     pair.first_leads()

@@ -19,7 +19,7 @@ def _masked(text: str) -> str:
     return sizes(timeouts(lease_suffixes(text)))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_other_members_keep_working_when_one_is_down(pair: Pair) -> None:
     pair.settle()
     for value in "12":
@@ -52,7 +52,7 @@ def test_requests_to_a_member_that_is_down_fail(pair: Pair) -> None:
         )
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_requests_without_a_quorum_fail(pair: Pair) -> None:
     pair.same("put", "/down", "1")
     pair.file("FILE3")

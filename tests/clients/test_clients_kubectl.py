@@ -188,7 +188,7 @@ def test_deleting_a_namespace_deletes_everything_in_it(kubectl: Kubectl) -> None
     assert "gone" not in kubectl.ok("get", "deployments,pods", "-A")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_each_command_has_the_same_story_as_in_the_terminal(server: LiveServer, kubectl: Kubectl) -> None:
     def stories() -> list[list[str]]:
         last = server.get("/api/recording")[1]["chapters"][-1]["number"]

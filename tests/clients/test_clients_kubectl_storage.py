@@ -29,7 +29,7 @@ spec:
 """
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_example_csi_driver_registers_and_mounts_a_volume(server: LiveServer) -> None:
     kubectl = Kubectl(server)
     assert kubectl.ok("apply", "-f", EXAMPLE).splitlines()[-2:] == [

@@ -140,7 +140,7 @@ def masked(said: Said) -> Said:
     return Said(said.code, text, OWN_SUFFIX.sub("-xxxxx", said.stderr.replace("real", "ours")))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_commands_that_change_objects_print_the_same(both: SideBySide) -> None:
     for line in WRITES.strip().split("\n"):
         if line.startswith("sleep "):

@@ -168,7 +168,7 @@ def plain(text: str) -> str:
     return re.sub(r" +|-{2,}", " ", text)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_commands_print_the_same(both: SideBySide) -> None:
     for line in COMMANDS.strip().split("\n"):
         if line.startswith("sleep "):

@@ -49,7 +49,7 @@ def serve(terminal: TerminalClient, name: str, image: str, *arguments: str) -> N
         terminal.run(line)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_webhook_decides_where_rbac_has_no_opinion(tmp_path: Path) -> None:
     terminal = TerminalClient(Simulation(7, cluster(
         tmp_path, authorization_mode="Node,RBAC,Webhook",
@@ -82,7 +82,7 @@ EOF
 kubectl apply -f policy.yaml"""
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_policy_asks_all_authorizers_also_a_webhook(tmp_path: Path) -> None:
     terminal = TerminalClient(Simulation(7, cluster(
         tmp_path, authorization_mode="Node,RBAC,Webhook",
@@ -96,7 +96,7 @@ def test_a_policy_asks_all_authorizers_also_a_webhook(tmp_path: Path) -> None:
     assert "denied request: no expression matched" in terminal.run("kubectl create secret generic bad")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_webhook_knows_tokens(tmp_path: Path) -> None:
     config = cluster(tmp_path, authentication_token_webhook_config_file=kubeconfig(tmp_path, "authn"))
     terminal = TerminalClient(Simulation(7, config))
@@ -106,7 +106,7 @@ def test_a_webhook_knows_tokens(tmp_path: Path) -> None:
     assert "You must be logged in" in terminal.run("kubectl auth whoami --token=other")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_tokens_of_an_openid_connect_issuer_name_user_and_groups(tmp_path: Path) -> None:
     url = "https://issuer.kube-system.svc"
     config = cluster(

@@ -12,7 +12,6 @@ pytestmark = pytest.mark.integration
 FOLDER = "/var/run/secrets/kubernetes.io/serviceaccount"
 
 
-@pytest.mark.long
 def test_a_pod_has_a_token_that_ends_with_it() -> None:
     terminal = fresh()
     terminal.run("kubectl run web --image=nginx:1.27")

@@ -87,7 +87,7 @@ def test_the_folder_needs_its_gate_and_an_absolute_path(tmp_path: Path) -> None:
         configured(tmp_path, POLICY, "/etc/other/")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_policy_from_a_file_protects_other_policies_and_follows_its_file(tmp_path: Path) -> None:
     user, host = terminals(configured(tmp_path, POLICY))
     assert "are reserved for static manifest-based configurations" in user.run(APPLY.format(WEBHOOK))

@@ -52,7 +52,7 @@ def test_tolerations_with_the_same_value_and_other_operators_are_not_merged() ->
     assert merged([*three, three[0]]) == three
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_numeric_tolerations_place_and_evict_pods(tmp_path: Path) -> None:
     terminal = started(tmp_path, "TaintTolerationComparisonOperators=true")
     terminal.run("kubectl taint node worker-1 level=950:NoExecute; kubectl taint node worker-2 level=800:NoSchedule")
@@ -70,7 +70,7 @@ def test_numeric_tolerations_place_and_evict_pods(tmp_path: Path) -> None:
     assert "value out of range" in terminal.run(POD.format(name="bad", operator="Lt", value="9" * 19))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_client_reads_one_stream_of_a_log(tmp_path: Path) -> None:
     terminal = started(tmp_path, "PodLogsQuerySplitStreams=true")
     terminal.run(f"{TALKER}; sleep 10")

@@ -39,7 +39,6 @@ def test_every_component_runs_on_its_host() -> None:
     assert ids[-1] == "registry/registry"
 
 
-@pytest.mark.long
 def test_the_lectures_cluster_boots_with_its_external_etcd() -> None:
     lab = ClusterLab(load(EXAMPLES / "lecture.yaml"))
     assert lab.etcd_leader() in ("etcd1/etcd", "etcd2/etcd", "etcd3/etcd")
@@ -54,7 +53,6 @@ def test_the_lectures_cluster_boots_with_its_external_etcd() -> None:
     )
 
 
-@pytest.mark.long
 def test_the_example_cluster_boots_with_the_configured_workers() -> None:
     lab = ClusterLab(load(EXAMPLES / "classroom.yaml"))
     nodes = {name_of(node): node for node in lab.objects(NODES)}
@@ -64,7 +62,6 @@ def test_the_example_cluster_boots_with_the_configured_workers() -> None:
     assert {"key": "dedicated", "value": "batch", "effect": "NoSchedule"} in nodes["worker-4"]["spec"]["taints"]
 
 
-@pytest.mark.long
 def test_etcd_members_use_the_clusters_flags_and_keep_them_after_a_restart() -> None:
     flags = EtcdFlags(heartbeat_ns=200 * MILLISECOND, election_ns=2 * SECOND, lease_reads=True)
     lab = ClusterLab(default_config().replace(workers=worker_hosts(1), etcd_flags=flags))
@@ -76,14 +73,12 @@ def test_etcd_members_use_the_clusters_flags_and_keep_them_after_a_restart() -> 
         assert (member.raft.timing, member.raft.lease_reads) == (flags.timing(), True)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("sizes", ["controlPlanes: 1\nworkers: 1\n", "controlPlanes: 5\nworkers: 2\n"])
 def test_clusters_of_other_sizes_boot_too(sizes: str) -> None:
     lab = ClusterLab(parse(f"apiVersion: orrery.dev/v1\nkind: Cluster\n{sizes}"))
     assert lab.cluster.booted_ns is not None
 
 
-@pytest.mark.long
 def test_a_cluster_that_cannot_boot_reports_what_is_missing() -> None:
     kernel = Kernel(1)
     config = parse("apiVersion: orrery.dev/v1\nkind: Cluster\nworkers: 2\n")

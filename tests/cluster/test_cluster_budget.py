@@ -71,7 +71,6 @@ def test_a_million_replicas_stop_at_the_budget_and_can_be_scaled_down(
     assert terminal.run("kubectl run one --image=nginx") == "pod/one created\n"
 
 
-@pytest.mark.long
 def test_other_kinds_have_a_budget_too_but_components_keep_their_events() -> None:
     run = Simulation(1, parse(SMALL))
     terminal = TerminalClient(run)

@@ -109,7 +109,7 @@ def test_a_request_for_a_kubelet_is_approved_if_its_user_has_the_permission(term
     assert condition(terminal, "node") == "Approved,Issued"  # the administrator has every permission
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_kubelets_renew_their_certificates_and_others_stop_working_when_theirs_expire() -> None:
     config = default_config().replace(
         certificate_validity_ns=30 * MINUTE, kubelet_certificate_ns=30 * MINUTE, workers=worker_hosts(1)

@@ -36,7 +36,7 @@ def test_a_machine_without_a_zone_is_in_that_of_the_first_worker(workers: str, z
     assert [machine.zone for machine in machines][-3:] == zones
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_load_balancer_uses_healthy_nodes_and_goes_with_its_service() -> None:
     config = default_config().replace(workers=worker_hosts(3), control_planes=control_plane_hosts(1))
     lab = ClusterLab(config.replace(cloud=CloudConfig()))

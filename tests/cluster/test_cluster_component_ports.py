@@ -78,7 +78,6 @@ def test_a_component_asks_again_for_a_permission_after_ten_seconds() -> None:
     assert terminal.run(script).split() == ["403", "403", "200"]
 
 
-@pytest.mark.long
 def test_the_scheduler_counts_what_it_does() -> None:
     terminal = reader()
     terminal.run("kubectl create deployment web --image=nginx --replicas=3")
@@ -106,7 +105,6 @@ def test_the_scheduler_counts_what_it_does() -> None:
     assert f'kube_pod_resource_request{{{labels},unit="cores"}} 64\n' in resources
 
 
-@pytest.mark.long
 def test_a_bind_address_opens_the_port_to_other_machines() -> None:
     config = parse("""
 apiVersion: kubeadm.k8s.io/v1beta4
@@ -121,7 +119,6 @@ controllerManager: {extraArgs: [{name: bind-address, value: 0.0.0.0}]}
     assert "host" not in json.loads(probe), "kubeadm lets the kubelet ask the machine's own address"
 
 
-@pytest.mark.long
 def test_the_settings_of_the_scheduler_are_those_of_its_configuration() -> None:
     document = {
         "apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",

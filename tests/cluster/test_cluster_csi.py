@@ -43,7 +43,6 @@ class CsiCallsLab(Lab):
         return [event.kind for event in self.answers if event.kind in (*UP, *DOWN)]
 
 
-@pytest.mark.long
 def test_the_disk_is_deleted_also_if_its_volume_is_deleted_before_its_claim() -> None:
     lab = booted(CsiCallsLab)
     lab.make(a_claim(), a_pod())
@@ -87,7 +86,6 @@ def test_a_volume_is_not_detached_while_it_is_mounted_on_its_node() -> None:
     assert "volumesInUse" not in lab.get(NODES, node)["status"]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("is_marked", [False, True])
 def test_volumes_stay_attached_to_a_dead_node_for_six_minutes_unless_it_is_marked_out_of_service(
     is_marked: bool,

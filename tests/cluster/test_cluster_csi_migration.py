@@ -51,7 +51,7 @@ def test_a_provisioned_volume_is_valid_and_leads_back_to_its_disk(plugin: InTree
     assert (csi["driver"], disk_of(csi["volumeHandle"]), of_volume(spec, "")) == (plugin.driver, "vol-1", [])
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_disk_in_a_pod_waits_for_its_driver_and_is_on_one_node_at_a_time() -> None:
     lab = booted(small_lab)
     lab.start("first", 1, {"awsElasticBlockStore": {"volumeID": "aws://zone-a/vol-7"}}, "echo kept > file")
@@ -80,7 +80,7 @@ def test_a_disk_in_a_pod_waits_for_its_driver_and_is_on_one_node_at_a_time() -> 
     assert node_name_of(pod) in ("worker-3", "worker-4")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_driver_provisions_expands_and_deletes_for_a_class_of_its_plugin() -> None:
     lab = booted(small_lab)
     install(lab, GCE)

@@ -55,7 +55,6 @@ def test_an_extender_filters_and_scores() -> None:
                    "POST /scheduler/prioritize for default/web"]
 
 
-@pytest.mark.long
 def test_an_extender_that_hangs_or_answers_nonsense_is_named_in_the_pods_events() -> None:
     for arguments, words in (("--badly=hang", "context deadline exceeded"), ("--badly=lie", "node-that-nobody-knows")):
         world, node = placed(arguments)

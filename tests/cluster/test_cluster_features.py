@@ -46,7 +46,7 @@ EOF
 kubectl apply -f candidate.yaml"""
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_lease_candidates_exist_if_their_version_is_on(tmp_path: Path) -> None:
     terminal = TerminalClient(Simulation(7, cluster(tmp_path, runtime_config="api/all=true")))
     terminal.run("kubectl create namespace demo")
@@ -63,7 +63,7 @@ def test_lease_candidates_exist_if_their_version_is_on(tmp_path: Path) -> None:
     assert "NotFound" in terminal.run("kubectl get leasecandidates -n demo a")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_lease_candidates_are_absent_by_default(tmp_path: Path) -> None:
     terminal = TerminalClient(Simulation(7, cluster(tmp_path, authorization_mode="Node,RBAC")))
     assert "no matches for kind" in terminal.run(CANDIDATE.format(version="v1beta1", namespace="default"))
@@ -81,7 +81,7 @@ scheduler:
 """
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_api_servers_choose_the_leaders() -> None:
     terminal = TerminalClient(Simulation(7, parse(COORDINATED)))
     candidates = terminal.run("kubectl get leasecandidates -n kube-system -o name").split()

@@ -49,7 +49,6 @@ def test_the_signer_issues_certificates_that_its_bundle_confirms() -> None:
     assert x509.is_issued_with(x509.from_pem(x509.CERTIFICATE, own), x509.certificate_in(authority).key)
 
 
-@pytest.mark.long
 def test_a_container_reads_the_metadata_of_its_devices() -> None:
     terminal = with_example("gpu.yaml")
     terminal.wait(30)

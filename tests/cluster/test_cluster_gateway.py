@@ -125,7 +125,7 @@ def test_backends_share_requests_by_weight() -> None:
     assert "".join(each[1].service for each in chosen if each) == "bbbcbbbc"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_gateway_gets_an_address_and_forwards_requests() -> None:
     terminal = with_example("gateway-api.yaml")
     apply(terminal, f"{GATEWAY}---\n{OTHERS}")

@@ -100,7 +100,7 @@ def apply(lab: ClusterLab, obj: dict[str, Any]) -> None:
     lab.ask(lambda api: api.create(resource, obj))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_controller_forwards_requests_by_host_and_redirects_to_https() -> None:
     lab, seen = small(), list[TraceEvent]()
     lab.cluster.client.kernel.trace.subscribe(seen.append)
@@ -182,7 +182,7 @@ def job(command: str, *arguments: str) -> dict[str, Any]:
     return {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": {"template": {"spec": pod}}}
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_controllers_webhook_refuses_a_path_that_is_taken() -> None:
     lab = small()
     for document in [*documents("ingress-nginx"), *yaml.safe_load_all(ADMISSION)]:

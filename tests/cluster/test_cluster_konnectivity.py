@@ -49,13 +49,13 @@ def test_a_wrong_egress_selection_is_refused(tmp_path: Path, selections: str, me
         configured(tmp_path, selections)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_without_a_server_the_api_server_waits_for_its_socket(tmp_path: Path) -> None:
     shown = started(configured(tmp_path), "").run(LOGS, limit_s=40)
     assert shown.endswith(f'dial unix {SOCKET}: connect: no such file or directory"\n')
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_all_traffic_to_the_cluster_needs_an_agent(tmp_path: Path) -> None:
     terminal = started(configured(tmp_path))
     terminal.run(SERVICE.format(name="mark", image="admission-webhook", arguments='["--label=seen=yes"]'))
@@ -85,21 +85,21 @@ def test_all_traffic_to_the_cluster_needs_an_agent(tmp_path: Path) -> None:
     assert not terminal.simulation.kernel.faults.bugs
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_agents_connect_to_the_server_of_each_control_plane() -> None:
     config = cluster(EXAMPLES, egress_selector_config_file="/etc/kubernetes/egress-selector.yaml")
     terminal = started(config.replace(control_planes=default_config().control_planes, workers=config.workers[:2]))
     assert terminal.run("kubectl logs -n kube-system deployment/konnectivity-agent").count("Start serving") == 3
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_an_agent_with_the_wrong_token_is_refused(tmp_path: Path) -> None:
     terminal = started(configured(tmp_path), EXAMPLE.replace('audience: "system:konnectivity-server"', "audience: b"))
     assert "No agent available" in terminal.run(LOGS)
     assert terminal.run("kubectl get -n kube-system deployment konnectivity-agent --no-headers").split()[1] == "0/2"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_server_uses_a_kubeconfig_that_was_made_on_the_control_plane(tmp_path: Path) -> None:
     terminal, path = started(configured(tmp_path), ""), "/etc/kubernetes/own.conf"
     host, pki = TerminalClient(terminal.simulation, host="cp-1"), "/etc/kubernetes/pki"

@@ -31,7 +31,6 @@ def test_a_deployment_becomes_running_and_ready(name: str) -> None:
     assert mirror["status"]["allocatedResources"] == mirror["spec"]["containers"][0]["resources"]["requests"]
 
 
-@pytest.mark.long
 def test_pods_of_a_crashed_worker_are_replaced_on_other_nodes() -> None:
     lab = booted(ClusterLab)
     lab.deploy(replicas=4)
@@ -69,7 +68,6 @@ def test_a_crashed_etcd_leader_is_replaced_and_its_api_server_gets_no_more_traff
     assert ups[-1] == f"{host}/kube-apiserver"
 
 
-@pytest.mark.long
 def test_with_external_etcd_an_api_server_switches_to_another_member() -> None:
     lab = ClusterLab(default_config().replace(etcd=etcd_hosts(["etcd-1", "etcd-2", "etcd-3"])))
     lab.fault("crash-process", component=lab.etcd_leader())
@@ -78,7 +76,6 @@ def test_with_external_etcd_an_api_server_switches_to_another_member() -> None:
     lab.ask(lambda api: api.create(CONFIGMAPS, config_map("after")), limit_s=5)
 
 
-@pytest.mark.long
 def test_without_a_quorum_nothing_can_be_written_but_pods_keep_running() -> None:
     lab = booted(ClusterLab)
     lab.deploy(replicas=2)
@@ -98,7 +95,6 @@ def test_without_a_quorum_nothing_can_be_written_but_pods_keep_running() -> None
     assert all(pod["status"]["containerStatuses"][0]["restartCount"] == 0 for pod in lab.pods())
 
 
-@pytest.mark.long
 def test_nodes_stay_ready_when_one_api_server_crashes() -> None:
     lab = booted(ClusterLab)
     lab.fault("crash-process", component="cp-1/kube-apiserver")
@@ -112,7 +108,6 @@ def test_nodes_stay_ready_when_one_api_server_crashes() -> None:
     assert ups[-1].backend == "cp-1/kube-apiserver"
 
 
-@pytest.mark.long
 def test_health_checks_detect_a_crashed_api_server_host_and_close_its_connections() -> None:
     lab = booted(ClusterLab)
     lab.fault("crash-host", host="cp-3")

@@ -148,7 +148,7 @@ def test_the_api_server_reads_the_whole_configuration_back_from_its_flags_and_fi
         assert getattr(server.config, name) == getattr(config, name)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_wrong_ports_show_in_the_log_and_in_the_probes() -> None:
     terminal = TerminalClient(Simulation(7, small()), host="cp-1")
     terminal.run("sed -i s/6443/6444/ /etc/kubernetes/scheduler.conf")
@@ -160,7 +160,7 @@ def test_wrong_ports_show_in_the_log_and_in_the_probes() -> None:
     assert "failed startup probe" in terminal.run("kubectl -n kube-system describe pod kube-scheduler-cp-1")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_controller_that_is_turned_off_does_nothing_also_after_a_reboot() -> None:
     terminal = TerminalClient(Simulation(7, small()), host="cp-1")
     edit(terminal, "kube-controller-manager", "s/--controllers=/&-replicaset,/")

@@ -39,7 +39,6 @@ SERIES = {
 }
 
 
-@pytest.mark.long
 def test_the_mixin_finds_its_series() -> None:
     terminal = fresh()
     terminal.run("kubectl create deployment web --image=nginx --replicas=8")
@@ -100,7 +99,6 @@ def test_series_have_the_labels_of_the_real_components() -> None:
     assert re.search(executing, terminal.run("kubectl get --raw /metrics")), "this request itself"
 
 
-@pytest.mark.long
 def test_lost_nodes_and_finished_jobs_are_counted() -> None:
     terminal = fresh()
     terminal.run("kubectl create job quick --image=busybox -- true")

@@ -69,7 +69,6 @@ def test_a_high_priority_pod_evicts_another_waits_for_its_end_and_runs_on_the_no
     assert events_of == {victim: f"Preempted by pod {vip['metadata']['uid']} on node {node}"}
 
 
-@pytest.mark.long
 def test_a_pod_that_never_preempts_waits_but_is_scheduled_before_pods_of_lower_priority() -> None:
     lab = booted(FullNodesLab)
     lab.make("plain", "low")

@@ -11,7 +11,6 @@ import orjson
 import pytest
 from apart import booted
 from cluster_lab import ClusterLab
-from samples import one_of
 
 from orrery.client import ApiClient
 from orrery.kernel import SECOND, RandomStream, RpcError
@@ -111,7 +110,7 @@ class RandomLoad:
             pass  # expected during faults
 
 
-@pytest.mark.parametrize("seed", one_of([1, 2, 3]))
+@pytest.mark.parametrize("seed", [1, 2, 3])
 def test_after_random_faults_workers_match_the_api_server(seed: int) -> None:
     lab = ClusterLab(seed=seed)
     RandomLoad(lab, seed).run()

@@ -59,7 +59,6 @@ def test_a_replay_of_the_inputs_gives_the_same_trace() -> None:
     assert replayed(5, inputs) == digest
 
 
-@pytest.mark.long
 def test_another_seed_gives_another_run() -> None:
     assert live(5)[1] != live(6)[1]
 

@@ -67,7 +67,6 @@ class Lab:
         return [each.document["message"] for each in stored if each.document["reason"] == name]
 
 
-@pytest.mark.long
 def test_it_schedules_the_pods_that_name_it_and_packs_them() -> None:
     lab = booted(Lab)
     (process,) = lab.processes
@@ -101,7 +100,6 @@ def test_a_container_whose_program_is_killed_is_restarted() -> None:
     assert len(lab.processes) == 1
 
 
-@pytest.mark.long
 def test_an_invalid_configuration_is_reported_in_its_log_and_the_container_crashes() -> None:
     def spoil(found: Objects) -> None:
         found[3]["data"]["my-scheduler-config.yaml"] += "parallelism: -3\n"
@@ -127,7 +125,6 @@ def test_without_its_config_map_the_pod_waits_for_the_volume() -> None:
     assert len(lab.processes) == 1
 
 
-@pytest.mark.long
 def test_without_rbac_permissions_it_schedules_nothing() -> None:
     def unknown(found: Objects) -> None:
         found[0]["metadata"]["name"] = "somebody"

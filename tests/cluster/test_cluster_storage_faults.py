@@ -30,7 +30,7 @@ class Lab(ClusterLab):
         return [dig(pod, "status", "phase") for pod in self.pods()] == ["Running"] * self.PODS
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("victim", ["kube-scheduler", "kube-controller-manager"])
 @pytest.mark.parametrize("after_s", [0.1, 1.2])
 def test_after_a_component_crashes_every_claim_has_exactly_one_volume(victim: str, after_s: float) -> None:

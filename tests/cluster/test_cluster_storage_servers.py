@@ -97,7 +97,6 @@ def test_a_pod_can_be_the_file_server(lab: Lab) -> None:
     assert lab.output("client") == "mounted\n"
 
 
-@pytest.mark.long
 def test_servers_that_do_not_answer_and_the_disk_of_a_dead_node() -> None:
     lab = booted(small_lab)
     lab.start("old", 2, {"fc": FC}, "echo kept > file")

@@ -227,7 +227,6 @@ def test_a_time_is_the_documented_one(
     assert min(late) >= -JITTER_S and max(late) <= requests * REQUEST_S + JITTER_S, found
 
 
-@pytest.mark.long
 def test_pressure_taints_a_node_at_once_and_until_five_minutes_after_the_eviction() -> None:
     run = Timeline(eviction_hard={"pid.available": "32500"})
     forks = kube.container(image="busybox", command=["sh", "-c", "for i in $(seq 30); do sleep 999 & done; wait"])

@@ -40,7 +40,7 @@ def test_the_document_contains_the_version_the_endpoint_and_the_subnets():
     assert document["apiServer"] == {"certSANs": ["k8s-api.example.com"]}
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_claim_without_a_class_uses_the_default_class_and_its_pod_runs():
     lab = booted(ClusterLab)
     (storage_class,) = lab.objects(STORAGECLASSES)

@@ -340,7 +340,7 @@ def test_the_controller_manager_attaches_a_flex_volume_to_one_node_at_a_time(lab
     assert node_files(lab, "cp-1")["/tmp/calls"].split()[-3:] == ["attach", "detach", "attach"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_flex_driver_can_be_installed_in_the_terminal() -> None:
     terminal, folder = fresh(), f"{FLEX_DRIVERS}/acme~hello"
     main = kube.container(image="busybox", command=["cat", "/data/who"],

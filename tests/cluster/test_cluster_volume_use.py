@@ -35,7 +35,7 @@ def volume_stats(terminal: TerminalClient) -> dict[str, int]:
     return {name: int(value) for name, value in re.findall(wanted, text, re.MULTILINE)}
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("kind", ["standard", "zonal"])
 def test_a_volume_is_full_at_its_capacity_and_grows_with_it(kind: str) -> None:
     terminal = fresh()

@@ -11,7 +11,7 @@ from orrery.etcd.requests.kv import KeyValue
 from orrery.run.simulation import Simulation
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_cached_objects_stay_what_etcd_stores_while_a_cluster_works(monkeypatch: pytest.MonkeyPatch) -> None:
     cached: dict[tuple[int, bytes], tuple[bytes, dict[str, Any]]] = {}
     decode = storage.Storage.decode_for_cache

@@ -3,7 +3,6 @@
 from pathlib import Path
 
 import pytest
-from samples import one_in
 
 from orrery.teaching.exercises.grading import grade
 from orrery.teaching.exercises.hand_in import read_hand_in
@@ -22,7 +21,7 @@ def graded(name):
     return grade(exercise, handed, lambda: 0.0)
 
 
-@pytest.mark.parametrize("name", one_in(3, HONEST))
+@pytest.mark.parametrize("name", HONEST)
 def test_an_honest_hand_in_keeps_its_points(name):
     assert graded(name).goals == ((1, 1) if name.startswith("broken-scheduler") else (2, 1))
 

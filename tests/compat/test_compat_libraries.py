@@ -42,7 +42,6 @@ UNPORTABLE = re.compile(
 )
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("version", ["this", *installed()])
 def test_libraries_give_the_same_results_with_every_python_and_time_zone(version: str) -> None:
     python, problem = (sys.executable, "") if version == "this" else environment(version)

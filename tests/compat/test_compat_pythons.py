@@ -9,7 +9,6 @@ from pathlib import Path
 import every_input
 import pytest
 from pythons import ROOT, environment, installed
-from samples import one_in
 
 pytestmark = pytest.mark.integration
 
@@ -32,7 +31,7 @@ def test_another_process_gives_the_same_digest() -> None:
     assert digest_under(sys.executable) == own_digest()
 
 
-@pytest.mark.parametrize("version", one_in(2, OTHERS))
+@pytest.mark.parametrize("version", OTHERS)
 def test_another_python_version_gives_the_same_digest(version: str) -> None:
     python, problem = environment(version)
     if problem:

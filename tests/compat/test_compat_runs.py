@@ -10,7 +10,6 @@ from typing import Any
 
 import pytest
 from click.testing import CliRunner
-from samples import one_in
 
 from orrery.cli.commands import replay
 from orrery.cluster import default_config
@@ -44,7 +43,7 @@ def opened(document: RunDocument, folder: Path) -> LiveRun:
     return live_run
 
 
-@pytest.mark.parametrize("name", one_in(3, SAMPLES))
+@pytest.mark.parametrize("name", SAMPLES)
 def test_a_saved_run_opens_in_a_changed_simulation_and_can_be_shared_again(
     name: str, changed: None, tmp_path: Path
 ) -> None:
@@ -59,14 +58,12 @@ def test_a_saved_run_opens_in_a_changed_simulation_and_can_be_shared_again(
     assert difference(shared, ReplayResult.of(again.kernel)) == ""
 
 
-@pytest.mark.long
 def test_the_command_warns_that_the_result_may_differ_and_succeeds(changed: None) -> None:
     done = CliRunner().invoke(replay.command, [str(HERE / "default.json")], standalone_mode=False)
     assert done.return_value == 0 and "another release of Orrery (0.1.0)" in done.stderr
     assert json.loads(done.stdout)["same"] is False
 
 
-@pytest.mark.long
 def test_inputs_that_are_no_longer_valid_are_skipped_and_the_others_keep_their_times() -> None:
     live_run = LiveRun(3, default_config(), epoch_s=DEFAULT_EPOCH_S)
     begun_ns = live_run.kernel.now_ns

@@ -104,7 +104,6 @@ def test_the_lecture_as_a_file_and_as_a_link() -> None:
     check_lecture(replayed(document))
 
 
-@pytest.mark.long
 def test_a_run_with_its_own_cluster() -> None:
     document = sample("own-cluster.json")
     assert (document.cluster().network_plugin, document.cluster().proxy.mode) == ("flannel", "ipvs")
@@ -142,7 +141,6 @@ def opened(server: LiveServer, branch: str) -> Get:
     return get
 
 
-@pytest.mark.long
 def test_a_server_continues_the_data_folder_and_opens_the_files(data: Path, tmp_path: Path) -> None:
     server = LiveServer(tmp_path, "--data", str(data))
     try:

@@ -41,7 +41,6 @@ def usual() -> str:
     return digest()
 
 
-@pytest.mark.long
 def test_reading_the_digest_during_a_run_does_not_change_it(usual: str) -> None:
     """What is in an event must not change later, because events are encoded some time after they happen."""
     assert digest(lambda trace: trace.subscribe(lambda _: trace.digest())) == usual

@@ -49,7 +49,6 @@ def taints(world: World, name: str) -> list[tuple[str, str]]:
     return [(t["key"].partition("/")[2], t["effect"]) for t in dig(node(world, name), "spec", "taints", default=[])]
 
 
-@pytest.mark.long
 def test_an_unreachable_node_is_marked_unknown_and_tainted_and_its_pods_are_evicted_after_their_toleration() -> None:
     world = booted(World)
     world.deployed(4)
@@ -72,7 +71,6 @@ def test_an_unreachable_node_is_marked_unknown_and_tainted_and_its_pods_are_evic
     assert world.event_messages("TaintManagerEviction") == [f"Marking for deletion Pod default/{name_of(lost)}"]
 
 
-@pytest.mark.long
 def test_a_node_that_recovers_in_time_keeps_its_pods() -> None:
     world = booted(World)
     world.deployed(4)
@@ -88,7 +86,6 @@ def test_a_node_that_recovers_in_time_keeps_its_pods() -> None:
     assert message.startswith("Cancelling deletion of Pod default/web-")
 
 
-@pytest.mark.long
 def test_nothing_is_evicted_when_all_nodes_are_unreachable() -> None:
     world = booted(World)
     world.deployed(4)
@@ -131,7 +128,6 @@ def test_the_pods_and_lease_of_a_permanently_deleted_node_are_deleted_too() -> N
     assert world.event_messages("FailedToUpdateEndpointSlices")[0].endswith("default/web: Node worker-2 Not Found")
 
 
-@pytest.mark.long
 def test_the_pods_of_a_dead_node_go_when_it_is_tainted_out_of_service() -> None:
     world = booted(World)
     world.deployed(4)
@@ -185,7 +181,6 @@ def test_endpoint_slices_and_endpoints_hold_the_ready_pods_of_a_service() -> Non
 # Namespaces
 
 
-@pytest.mark.long
 def test_deleting_a_namespace_deletes_its_contents_and_reports_what_it_waits_for() -> None:
     world = booted(World)
     made = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "room"}}
@@ -235,7 +230,6 @@ def test_an_empty_namespace_that_another_finalizer_keeps_says_that_it_is_empty()
     assert (find_condition(there, "NamespaceContentRemaining") or {})["reason"] == "ContentRemoved"
 
 
-@pytest.mark.long
 def test_a_namespace_waits_for_an_aggregated_api_server_that_does_not_answer() -> None:
     world = booted(World)
     service = {"namespace": "default", "name": "metrics"}
@@ -265,7 +259,6 @@ def test_a_deleted_default_service_account_is_created_again() -> None:
 # Idle clusters
 
 
-@pytest.mark.long
 def test_controllers_write_nothing_in_an_idle_cluster() -> None:
     world = booted(World)
     world.deployed(3)

@@ -90,7 +90,6 @@ BOUNDS = [
 ]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("replicas", "surge", "unavailable"), BOUNDS)
 def test_a_rolling_update_stays_within_its_bounds(replicas: int, surge: int | str, unavailable: int | str) -> None:
     lab = lab_of(replicas, strategy=rolling(surge, unavailable))
@@ -326,7 +325,6 @@ def test_pods_about_to_be_deleted_by_an_earlier_scale_down_do_not_count_as_avail
     assert plan.scale_down_old(web, new, [first, second]) == {"b": 0}
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("between_s", [0.0, 0.002, 0.005, 0.02])
 @pytest.mark.parametrize(("replicas", "surge", "unavailable"), [(4, 2, 3), (8, 2, 4), (6, 3, 1)])
 def test_a_second_update_during_a_rollout_respects_the_bounds(

@@ -246,7 +246,6 @@ def test_without_its_driver_a_claim_cannot_be_prepared_and_the_devices_are_withd
     lab.delete("before", "after")
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("seed", [1])
 def test_no_device_has_two_owners_under_random_faults(seed: int) -> None:
     lab = DeviceLab(seed)

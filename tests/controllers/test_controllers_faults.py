@@ -9,7 +9,6 @@ from typing import Any
 
 import pytest
 from controllers_lab import NEW, OLD, Ownership, World
-from samples import one_of
 
 from orrery.client import ApiClient
 from orrery.kernel import SECOND, RandomStream, RpcError
@@ -24,7 +23,6 @@ MOST = 8  # replicas
 IMAGES = (OLD, "nginx:1.26", NEW)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("after_s", [0.02, 0.2, 0.6, 2])
 def test_a_new_leader_continues_a_rollout_when_the_manager_crashes(after_s: float) -> None:
     ownership = Ownership()
@@ -111,7 +109,7 @@ class FaultyRollout:
             pass  # expected during faults
 
 
-@pytest.mark.parametrize("seed", one_of([1, 2, 3]))
+@pytest.mark.parametrize("seed", [1, 2, 3])
 def test_after_random_faults_the_deployment_matches_its_last_spec(seed: int) -> None:
     rollout = FaultyRollout(seed)
     rollout.run()
@@ -121,7 +119,6 @@ def test_after_random_faults_the_deployment_matches_its_last_spec(seed: int) -> 
     assert [f"{name}: {error!r}" for name, error in world.kernel.faults.bugs] == []
 
 
-@pytest.mark.long
 def test_the_same_seed_gives_the_same_faults() -> None:
     digests = []
     for _ in range(2):

@@ -72,7 +72,7 @@ def test_new_nodes_get_a_free_subnet_and_existing_subnets_are_kept() -> None:
     ]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_node_without_a_free_subnet_waits_until_another_node_is_deleted() -> None:
     world = World(pod_subnet="10.244.0.0/21")  # eight subnets, four of which belong to workers
     for number in range(4):

@@ -36,7 +36,6 @@ def pod(name: str, labels: dict[str, str]) -> Document:
     return kube.pod(name, kube.container(image=OLD), metadata={"labels": labels})
 
 
-@pytest.mark.long
 def test_a_manually_deleted_pod_is_replaced() -> None:
     ownership = Ownership()
     world = World(checkers=(ownership,))
@@ -67,7 +66,6 @@ def test_the_ownership_checker_detects_two_controllers_a_change_of_controller_an
     assert ownership.broken == ["2 went from a to b", "1 has 2 controllers"]
 
 
-@pytest.mark.long
 def test_a_pod_whose_labels_no_longer_match_is_released_and_one_whose_labels_match_is_adopted() -> None:
     world = booted(World)
     world.deployed(2)
@@ -84,7 +82,6 @@ def test_a_pod_whose_labels_no_longer_match_is_released_and_one_whose_labels_mat
     assert len(world.all(PODS)) == 4, "only three of the four matching Pods are needed"
 
 
-@pytest.mark.long
 def test_two_replica_sets_never_adopt_the_same_orphan() -> None:
     ownership = Ownership()
     world = World(checkers=(ownership,))
@@ -105,7 +102,6 @@ def test_two_replica_sets_never_adopt_the_same_orphan() -> None:
     assert sorted(owners) == ["one", "two"]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("propagation", "left"), [("Background", 0), ("Foreground", 0), ("Orphan", 2)])
 def test_dependents_are_deleted_or_orphaned_according_to_the_propagation_policy(propagation: str, left: int) -> None:
     world = booted(World)

@@ -88,7 +88,7 @@ def test_a_sync_waits_until_the_cache_has_seen_the_controllers_own_writes(monkey
     assert len(lab.messages("SuccessfulDelete")) == 7
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_test_above_detects_a_missing_wait_when_that_bug_is_planted(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(OwnWrites, "are_seen", lambda self, key: True)
     lab = RolloutLab(kinds=(ReplicaSetController,))

@@ -144,7 +144,6 @@ def _loops(base: type[Controller] = Controller) -> set[str]:
     return {name for kind in kinds for name in (kind.name, *_loops(kind)) if name}
 
 
-@pytest.mark.long
 def test_every_loop_says_what_it_watches_and_compares(busy: BusyCluster) -> None:
     listed = busy.listed
     assert listed.keys() == _loops() > {"deployment", "route", "csi-attacher"}

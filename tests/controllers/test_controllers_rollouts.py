@@ -22,7 +22,6 @@ def rolling(surge: int | str, unavailable: int | str) -> dict[str, Any]:
     return {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": surge, "maxUnavailable": unavailable}}
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("surge", "unavailable", "most", "fewest"), [("25%", "25%", 5, 3), (0, 1, 4, 3), (1, 0, 5, 4), ("100%", 0, 8, 4)]
 )
@@ -41,7 +40,6 @@ def test_a_rolling_update_respects_max_surge_and_max_unavailable(
     assert world.condition() == ("True", "NewReplicaSetAvailable")
 
 
-@pytest.mark.long
 def test_the_limits_check_detects_a_planted_bug(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(deployment_plan, "scale_down_old", lambda _, new, old: {name_of(rs): 0 for rs in old})
     limits = Limits()
@@ -67,7 +65,6 @@ def test_an_undo_restores_the_previous_replica_set_as_a_new_revision() -> None:
     assert annotations_of(world.deployment())[deployment_plan.REVISION] == "3"
 
 
-@pytest.mark.long
 def test_an_update_during_a_rollout_replaces_the_one_in_progress() -> None:
     limits = Limits()
     world = World(checkers=(limits,))
@@ -98,7 +95,6 @@ def test_recreate_waits_until_every_old_pod_has_ended() -> None:
     assert max(together) == 0, "terminating Pods count too"
 
 
-@pytest.mark.long
 def test_a_paused_deployment_scales_but_does_not_roll_out() -> None:
     world = booted(World)
     world.deployed(2)
@@ -114,7 +110,6 @@ def test_a_paused_deployment_scales_but_does_not_roll_out() -> None:
     assert world.condition() == ("True", "NewReplicaSetAvailable")
 
 
-@pytest.mark.long
 def test_scaling_during_a_rollout_is_distributed_over_the_replica_sets() -> None:
     world = booted(World)
     world.deployed(10, strategy=rolling(3, 2))
@@ -145,7 +140,6 @@ def test_the_status_has_what_kubectl_reads_and_events_record_each_step() -> None
     )
 
 
-@pytest.mark.long
 def test_a_stuck_rollout_reports_a_timeout_and_continues_once_it_can() -> None:
     world = booted(World)
     world.deployed(2, progressDeadlineSeconds=30)

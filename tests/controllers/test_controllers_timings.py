@@ -43,7 +43,7 @@ def test_events_and_answered_certificate_requests_last_an_hour() -> None:
     assert counts == [[1, 1], [0, 1], [0, 0]], "events of one minute share a lease of etcd"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_pending_certificate_request_lasts_a_day() -> None:
     lab = RolloutLab(kinds=(CertificateCleaner,))
     ask_for_certificate(lab)
@@ -86,7 +86,7 @@ def test_the_cache_time_of_kubelets_rises_above_a_hundred_nodes() -> None:
     assert seconds == ["0", "15"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_resync_makes_controllers_look_again_and_write_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(controller, "MIN_RESYNC_PERIOD_NS", 100 * SECOND)
     lab = ClusterLab(default_config().replace(control_planes=control_plane_hosts(1)))

@@ -22,7 +22,7 @@ def test_an_unreadable_expiration_counts_as_expired(text: str, expires: object) 
     assert (found is not None and found > 0) if expires is True else found == expires
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_bootstrap_token_is_deleted_when_it_expires() -> None:
     world = booted(World)
     for name, end in (("old", "2020-01-01T00:00:00Z"), ("soon", "2026-01-01T00:05:00Z"), ("kept", "")):
@@ -40,7 +40,7 @@ def test_a_bootstrap_token_is_deleted_when_it_expires() -> None:
     assert left() == {"bootstrap-token-kept"}
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_address_of_the_cluster_is_signed_by_every_token() -> None:
     world = booted(World)
 

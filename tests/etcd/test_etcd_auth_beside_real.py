@@ -131,7 +131,6 @@ def real() -> Iterator[RealEtcd]:
     etcd.close()
 
 
-@pytest.mark.long
 def test_both_sides_allow_and_deny_the_same_requests(real: RealEtcd) -> None:
     driver = Driver(3, real)
     refused = 0

@@ -69,7 +69,7 @@ def test_random_bytes_are_not_read_as_a_log(data: bytes) -> None:
         pass
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @given(damages)
 @settings(max_examples=400)
 def test_only_the_intact_beginning_of_a_damaged_log_is_read(places: list[Damage]) -> None:

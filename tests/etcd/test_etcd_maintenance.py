@@ -93,7 +93,7 @@ def test_alarms_and_the_database_size_survive_a_restart() -> None:
     assert ask(cluster, leader, StatusRequest()).db_size_bytes == size_bytes
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_defragmenting_member_stops_applying_but_stays_in_the_quorum() -> None:
     cluster = Cluster()
     leader = cluster.wait_for_leader()

@@ -172,7 +172,6 @@ def test_a_valid_database_with_invalid_contents_is_refused(bucket: bytes, key: b
         decode(bbolt.write({bucket: bbolt.Bucket({key: value})}))
 
 
-@pytest.mark.long
 @settings(max_examples=300, deadline=None)
 @given(st.integers(0, 1 << 30), st.binary(min_size=1, max_size=16))
 def test_corrupt_bytes_never_crash_the_reader(at: int, junk: bytes) -> None:
@@ -242,7 +241,6 @@ def test_a_real_etcd_started_from_the_file_serves_the_same_keys(saved: Path) -> 
         assert "held" not in must("etcdctl", "--endpoints", url, "get", "held")
 
 
-@pytest.mark.long
 def test_a_real_etcds_snapshot_can_be_read(tmp_path: Path) -> None:
     with running_etcd(tmp_path / "real") as url:
         ctl = ("etcdctl", "--endpoints", url)

@@ -186,7 +186,7 @@ def test_a_watch_on_an_empty_range_is_cancelled(watcher: Watcher) -> None:
     assert watcher.cluster.run(error_message(without_ids())) == "mvcc: watcher range is empty"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_progress_is_sent_on_request_and_periodically_when_idle(watcher: Watcher) -> None:
     watcher.put("a")
     watcher.open(watch_all(progress_notify=True))

@@ -75,7 +75,7 @@ def test_a_call_is_traced_as_one_flow_and_answered_by_the_member_it_went_to() ->
     assert {event.protocol for event in sent} >= {"etcd", "raft"}
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_run_with_calls_from_etcd_clients_replays_exactly() -> None:
     simulation = default_run()
     client = Client(simulation)

@@ -67,7 +67,7 @@ def test_a_student_gets_hints_sees_the_copy_that_failed_and_passes():
     assert plain.kernel.trace.digest() == run.kernel.trace.digest()
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_decisive_action_need_not_be_the_last_and_a_branch_before_it_is_clean():
     run = prepared(exercise(), 1)
     types(run, "kubectl create configmap a", "ssh worker-2 systemctl stop kubelet", then_s=10)
@@ -83,7 +83,7 @@ def test_the_decisive_action_need_not_be_the_last_and_a_branch_before_it_is_clea
     assert before.attempt.record().setback is None
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_goal_that_is_lost_names_the_action_and_a_broken_check_is_no_wrong_answer():
     run = prepared(exercise("apps[saved.app].running > 0", "apps[saved.app].runing > 0"), 1)
     types(run, SOLUTION)
@@ -94,7 +94,7 @@ def test_a_goal_that_is_lost_names_the_action_and_a_broken_check_is_no_wrong_ans
     assert setback.action.text.startswith("kubectl delete service")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_check_finds_a_cheat_that_passes_and_a_solution_that_fails():
     swapped = exercise("--replicas=2", "--replicas=X", "--replicas=1", "--replicas=2", "--replicas=X", "--replicas=1")
     found = dict(mistakes_in(swapped, 1))
@@ -102,7 +102,7 @@ def test_the_check_finds_a_cheat_that_passes_and_a_solution_that_fails():
     assert "survives is unmet (without worker-" in found["solutions[0]"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_check_finds_an_exercise_that_solves_itself():
     healing = exercise(
         "  - wait: traffic.visitor.blocked", "  - wait: traffic.visitor.blocked\n  - run: " + SOLUTION

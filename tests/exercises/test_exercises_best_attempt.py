@@ -4,7 +4,6 @@ import asyncio
 
 import pytest
 from class_lab import a_class, anywhere, played
-from samples import one_in
 
 from orrery.runner.refusals import Refusal
 from orrery.server.classroom.students import hand_ins
@@ -55,7 +54,6 @@ def test_closing_an_exam_stops_its_clusters_taking_actions_and_keeps_the_points(
     asyncio.run(work())
 
 
-@pytest.mark.long
 def test_undo_keeps_the_points_of_an_exam_until_they_are_outdone(tmp_path):
     async def work():
         async with a_class(tmp_path) as room:
@@ -74,7 +72,6 @@ def test_undo_keeps_the_points_of_an_exam_until_they_are_outdone(tmp_path):
     asyncio.run(work())
 
 
-@pytest.mark.long
 def test_a_hand_in_brings_its_best_attempt_and_leaves_the_roster_as_it_is(tmp_path):
     async def work():
         async with a_class(tmp_path) as room:
@@ -98,7 +95,7 @@ def test_a_browser_that_takes_over_keeps_what_the_server_has_seen(tmp_path):
     asyncio.run(work())
 
 
-@pytest.mark.parametrize("way", one_in(3, ["reported", "restarted first", "refused"]))
+@pytest.mark.parametrize("way", ["reported", "restarted first", "refused"])
 def test_an_attempt_that_a_browser_has_solved_is_checked_after_it_was_replaced(tmp_path, way):
     async def work():
         (begun, _, (handed, progress)) = played()

@@ -62,7 +62,6 @@ def test_only_actions_earn_points(tmp_path, monkeypatch, capsys):
     assert "Wrote grades-2.csv." in capsys.readouterr().out and (tmp_path / "grades.csv").read_bytes() == data
 
 
-@pytest.mark.long
 def test_an_exam_counts_only_its_own_hand_ins(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     run = prepared(exercise(), 5)

@@ -6,7 +6,6 @@ from collections import Counter
 import pytest
 from exercise_lab import mistakes_in
 from pydantic import BaseModel
-from samples import one_in
 from terminal_client import TerminalClient
 
 from orrery.run.simulation import Simulation
@@ -58,7 +57,7 @@ def variants_of(name):
 @pytest.mark.integration
 @pytest.mark.parametrize(
     ("name", "variant"),
-    one_in(9, [(name, variant) for name in exercise_names() for variant in variants_of(name)], is_row=True),
+    [(name, variant) for name in exercise_names() for variant in variants_of(name)],
 )
 def test_solutions_pass_and_waiting_and_cheats_fail(name, variant):
     exercise = built_in_exercise(name)

@@ -5,7 +5,6 @@ import time
 import pytest
 from exercise_lab import types
 from other_release import add_a_random_draw, without_references
-from samples import one_in
 from terminal_client import TerminalClient
 
 from orrery.kernel import MILLISECOND, SECOND
@@ -144,13 +143,13 @@ def test_a_typed_uid_that_cannot_be_followed_is_no_zero(monkeypatch):
     assert found.goals[0] is None and "in line 1, 'kubectl create configmap notes" in found.doubt
 
 
-@pytest.mark.parametrize(("line", "is_doubted"), one_in(2, [
+@pytest.mark.parametrize(("line", "is_doubted"), [
     ("ping -c1 10.244.77.7 > /root/a", True), ("kubectl delete pods -l pod-template-hash=7d9f8c6b5", True),
     ("curl worker-1:31999 > /root/a", True), ("crictl stop 0a1b2c3d4e5f6", True),
     ("echo 10.244.77.0/24 8.8.8.8 123456 https YWJj+4ctwx/Z > /root/a", False),
     ("kubectl create service nodeport a --tcp=80 --node-port=31999", False),
     ("kubectl get pods -l pod-template-hash=7d9f8c6b5", False),
-], is_row=True))
+])
 def test_what_only_the_students_run_may_have_had_leaves_the_goals_open(line, is_doubted):
     run = prepared(exercise(), 3)
     TerminalClient(run.simulation).run(line)

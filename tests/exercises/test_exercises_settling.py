@@ -6,7 +6,6 @@ import time
 
 import pytest
 from class_lab import a_class, anywhere, running
-from samples import one_in
 from waiting import until_async
 
 from orrery.kernel import SECOND
@@ -66,7 +65,6 @@ async def settle(room):
         await until_async(lambda: not any(each.progress.settles_ns for each in room.exercises.attempts))
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("in_exam", [True, False])
 def test_a_task_that_makes_room_for_the_next_one_gets_its_points(tmp_path, monkeypatch, in_exam):
     async def work():
@@ -84,7 +82,7 @@ def test_a_task_that_makes_room_for_the_next_one_gets_its_points(tmp_path, monke
     asyncio.run(work())
 
 
-@pytest.mark.parametrize(("replicas", "points"), one_in(2, [(1, 3), (2, 0)], is_row=True))
+@pytest.mark.parametrize(("replicas", "points"), [(1, 3), (2, 0)])
 def test_the_next_server_finishes_an_exams_last_answer(tmp_path, replicas, points):
     async def work():
         async with a_class(tmp_path, SLOW) as room:
@@ -99,7 +97,6 @@ def test_the_next_server_finishes_an_exams_last_answer(tmp_path, replicas, point
     asyncio.run(work())
 
 
-@pytest.mark.long
 def test_hand_in_and_roster_agree_on_an_answer_in_the_last_second(tmp_path, monkeypatch):
     async def work():
         async with a_class(tmp_path, SLOW) as room:
@@ -122,7 +119,6 @@ def test_a_slow_exercise_gives_its_last_change_more_time(text, seconds):
     assert settling_ns(exercise) == seconds * SECOND
 
 
-@pytest.mark.long
 def test_a_replay_that_fails_is_no_silent_zero(tmp_path, monkeypatch, caplog):
     async def fail(*_, **__):
         raise ValueError("its process has ended")

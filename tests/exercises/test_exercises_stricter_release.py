@@ -15,7 +15,7 @@ RULE = """never: [{text: No replicas, check: "objects['deployments/web'].spec.re
 STRICTER = read(TEXT.replace("Scale web.", "Leave web alone.") + RULE).lesson
 
 
-@pytest.mark.parametrize("replicas", [1, pytest.param(2, marks=pytest.mark.long)])
+@pytest.mark.parametrize("replicas", [1, 2])
 @pytest.mark.parametrize("way", ["server to server", "server to browser", "browser to server", "browser to browser"])
 def test_points_stay_after_a_restart_and_after_the_attempt_is_resumed(tmp_path, monkeypatch, way, replicas):
     handed, progress = played()[replicas]

@@ -45,7 +45,7 @@ def test_the_name_of_an_image_is_found_in_code_but_not_in_prose() -> None:
     assert images_named(source) == ["nginx", "redis", "registry.k8s.io/pause"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_node_and_userland_know_no_image_by_name() -> None:
     files = [path for folder in ("node", "userland") for path in sorted((PACKAGE / folder).rglob("*.py"))]
     found = {str(path.relative_to(PACKAGE)): names for path in files if (names := images_named(path.read_text()))}

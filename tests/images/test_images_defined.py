@@ -68,7 +68,7 @@ def test_a_pasted_cluster_is_refused() -> None:
         read_objects(CLUSTER)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_commands_start_the_defined_program_and_imitations_stay() -> None:
     terminal = TerminalClient(Simulation(7, parse(CLUSTER + """
     - {name: a/op, paths: {/: hi}, tags: {bad: {exitCode: 3, log: [oops]}}}
@@ -98,7 +98,7 @@ def test_the_number_of_definitions_is_limited() -> None:
         images.apply(image("other"))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_containers_behave_as_defined_also_in_a_replay() -> None:
     paths = "{/: hi, /old: {status: 410, text: gone}}"
     config = parse(CLUSTER + f"  - {{name: a/app, ports: [8080], user: 7, paths: {paths}}}")

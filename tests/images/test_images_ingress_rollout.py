@@ -22,7 +22,7 @@ def answers_during_rollouts(terminal: TerminalClient, name: str) -> set[str]:
     return set(re.findall(r"\[(\d+)\]\s+\d+ responses", terminal.run(f"sleep 15; kubectl logs {name}")))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_rollout_drops_requests_unless_the_pods_wait_before_they_stop() -> None:
     terminal = TerminalClient(Simulation(7, parse(CLUSTER)))
     terminal.simulation.kernel.hosts["cp-1"].disk.write("/root/ingress.yaml", MANIFEST.read_bytes())

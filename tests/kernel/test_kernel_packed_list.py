@@ -62,7 +62,7 @@ def test_items_that_cannot_be_pickled_are_kept_as_they_are() -> None:
     assert callable(packed[7]) and packed[7]() == 7
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_run_keeps_few_bytes_of_each_of_any_number_of_reads() -> None:
     kernel = Kernel(1)
     kernel.inbox.handle("etcd-call", lambda payload: None)

@@ -165,7 +165,7 @@ def test_a_process_that_keeps_failing_is_restarted_with_exponential_backoff() ->
     assert isinstance(exits[0], ProcessExited) and exits[0].reason == "RuntimeError: boom" and not exits[0].crashed
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_process_that_never_started_causes_no_warnings() -> None:
     gc.collect()  # what earlier tests left
     with warnings.catch_warnings(record=True) as heard:

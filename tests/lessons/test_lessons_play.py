@@ -187,7 +187,7 @@ def test_a_check_with_a_warning_succeeds(tmp_path: Path) -> None:
     assert f"{file}: warning: the last option is right in 4 of 4 questions" in result.output
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_check_finds_answers_that_depend_on_the_seed_and_other_mistakes_with_their_lines() -> None:
     file = read("""\
 format: lesson/1

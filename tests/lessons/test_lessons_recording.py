@@ -19,7 +19,6 @@ from orrery.teaching.scenes.scene_run import SceneContext
 pytestmark = pytest.mark.integration
 
 
-@pytest.mark.long
 def test_a_recording_plays_with_another_seed() -> None:
     run = default_run()
     scene, steps = SceneContext(run, "recording"), []

@@ -218,7 +218,7 @@ def expressions(draw: st.DrawFn, depth: int = 2) -> str:
     return draw(FORMS).format(*parts)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @settings(max_examples=500, derandomize=True, deadline=None)
 @given(expressions())
 def test_any_expression_has_a_value_or_an_error_of_cel(text: str) -> None:

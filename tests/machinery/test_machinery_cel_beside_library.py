@@ -61,7 +61,7 @@ def theirs(text: str) -> object:
     return json.loads(json.dumps(value, cls=celpy.CELJSONEncoder))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @settings(max_examples=300, derandomize=True, deadline=None)
 @given(st.sampled_from(list(FORMS)).flatmap(expressions))
 def test_both_evaluators_give_the_same_value_or_an_error(text: str) -> None:

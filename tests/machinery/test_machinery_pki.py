@@ -172,7 +172,7 @@ print(engine().__name__.rpartition(".")[2], kernel.trace.count, kernel.trace.dig
 """
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_run_is_the_same_without_the_library() -> None:
     first, second = (
         subprocess.check_output([sys.executable, "-c", BOOT, choice], text=True).split()

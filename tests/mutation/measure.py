@@ -27,7 +27,7 @@ from reach import Chooser, KnownTest, Probes, learn, run_test
 from orrery.runner.process.cores import usable_cores
 
 SAME_BEHAVIOUR = Path(__file__).with_name("same_behaviour.toml")
-PYTEST = ("-qq", "--assert=plain", "--tb=no", "-s", "-o", "faulthandler_timeout=0", "-m", "")  # of all tiers
+PYTEST = ("-qq", "--assert=plain", "--tb=no", "-s", "-o", "faulthandler_timeout=0", "-m", "not weekly")  # as in CI
 IMPORT_LIMIT_S = 30
 SEED_LIMIT_S = 10
 HANGS = ", which hangs"

@@ -51,7 +51,7 @@ def exchange(pod: str, port: int, *pieces: bytes, namespace: str = "default", en
     return answers
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_redis_answers_commands_that_arrive_in_any_pieces() -> None:
     sent = b"*3\r\n$3\r\nSET\r\n$1\r\na\r\n$4\r\n\xff\r\nb\r\nget a\r\nget b\r\nrpush l x\r\nlrange l 0 -1\r\nget l\r\n"
     answers = exchange("cache", 6379, *(sent[at : at + 3] for at in range(0, len(sent), 3)))

@@ -187,7 +187,7 @@ def test_variables_that_double_each_other_do_not_start(lab: KubeletLab) -> None:
     assert any("argument list too long" in event for event in lab.events("env"))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_databases_with_too_much_data_say_so() -> None:
     terminal = TerminalClient(Simulation(1, default_config()))
     terminal.run("kubectl run cache --image=redis --restart=Never; kubectl run db --image=mysql --restart=Never "

@@ -26,7 +26,6 @@ def pulled(lab: KubeletLab, name: str, image: str) -> None:
     lab.delete(name)
 
 
-@pytest.mark.long
 def test_above_the_high_threshold_unused_images_go_oldest_first_until_the_low_one() -> None:
     lab = KubeletLab(storage="10Gi")
     lab.pod("web", kube.container("main", image=USED))

@@ -78,7 +78,7 @@ def test_a_value_that_the_kernel_refuses_fails_the_sandbox(lab: KubeletLab, name
     lab.delete(pod, 0)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_kubelet_with_the_gate_stops_a_container_with_its_own_signal() -> None:
     terminal = TerminalClient(Simulation(7, parse(WITH_GATES)))
     script = "trap 'exit 15' TERM; trap 'exit 10' USR1; trap 'exit 3' QUIT; while true; do sleep 1; done"

@@ -197,7 +197,7 @@ def test_an_empty_pool_is_refused_even_by_a_policy_that_takes_any_hint() -> None
     assert rejection(lab, "full").startswith("EmptyPodSharedPoolError: pod rejected, sum of exclusive container cpu ")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_example_cluster_divides_the_budget_of_a_pod_by_scope() -> None:
     terminal = TerminalClient(Simulation(7, parse(EXAMPLE.read_text())))
     for name, worker, cpu in (("a", "worker-1", "2"), ("b", "worker-2", "2"), ("c", "worker-1", "4")):

@@ -42,7 +42,6 @@ class Node:
         return None
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("period_s", [30, 12])
 def test_ipvs_is_written_again_every_sync_period(period_s: int) -> None:
     node = Node("ipvs", period_s)
@@ -52,7 +51,6 @@ def test_ipvs_is_written_again_every_sync_period(period_s: int) -> None:
     assert node.seconds_until_rules(40) == pytest.approx(period_s, abs=1.5)
 
 
-@pytest.mark.long
 def test_iptables_stays_empty_after_a_change_but_not_after_the_canary_is_deleted() -> None:
     node = booted(Node, "iptables")
     node.run("iptables -t nat -F")
@@ -64,7 +62,6 @@ def test_iptables_stays_empty_after_a_change_but_not_after_the_canary_is_deleted
     assert 5 <= (node.seconds_until_rules(40) or 0) <= 37
 
 
-@pytest.mark.long
 def test_nftables_fails_at_the_next_change_and_tries_again_after_the_sync_period() -> None:
     node = booted(Node, "nftables")
     node.run("nft flush ruleset")
@@ -81,7 +78,6 @@ def test_a_restart_writes_all_rules() -> None:
     assert node.seconds_until_rules(10) is not None
 
 
-@pytest.mark.long
 def test_iptables_is_written_again_after_an_hour() -> None:
     node = booted(Node, "iptables")
     node.run("iptables -t nat -F")

@@ -77,7 +77,7 @@ def test_node_and_lease_show_the_settings(terminal: TerminalClient) -> None:
     assert shown["authorization"]["webhook"] == {"cacheAuthorizedTTL": "7s", "cacheUnauthorizedTTL": "30s"}
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_user_sees_images_collected_and_pods_ended_before_a_reboot() -> None:
     settings = "imageGCHighThresholdPercent: 8\nimageGCLowThresholdPercent: 7\nimageMinimumGCAge: 1s\n"
     terminal = TerminalClient(Simulation(7, parse(f"{SMALL}{HEAD}{settings}shutdownGracePeriod: 30s")))

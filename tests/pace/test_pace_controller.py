@@ -4,13 +4,12 @@ from collections.abc import Callable, Iterator
 
 import pytest
 from aetcd.rpc import rpc_pb2
+from terminal_client import default_run
 
-from orrery.cluster import default_config
 from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.kernel import SECOND
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.run.pace.controller import CATCH_UP, MAX_BEHIND_S, PaceController
-from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import api, manifests, state
 
 pytestmark = pytest.mark.integration
@@ -23,7 +22,7 @@ class PacedCluster:
     """Watches a cluster on a machine that always keeps up."""
 
     def __init__(self) -> None:
-        self.world = Simulation(7, default_config())
+        self.world = default_run()
         self.wall_s = 0.0
         self.pace = PaceController(self.world.kernel, self.world.store, self.world.projections, lambda: self.wall_s)
 
@@ -54,7 +53,6 @@ def paced() -> Iterator[PacedCluster]:
     yield PacedCluster()
 
 
-@pytest.mark.long
 def test_a_client_that_retries_at_once_does_not_keep_etcd_from_recovering(paced: PacedCluster) -> None:
     world = paced.world
     members = state.components(world, "etcd")[:2]
@@ -88,7 +86,6 @@ def test_a_retry_is_shown_again_only_after_it_succeeded(paced: PacedCluster) -> 
     assert told[0] != told[1] == told[2], "the same request, refused before, must leave the focus where it is"
 
 
-@pytest.mark.long
 def test_a_repeated_successful_request_gets_the_focus_again(paced: PacedCluster) -> None:
     told = []
     for _ in range(2):
@@ -114,7 +111,6 @@ def _create(paced: PacedCluster, name: str) -> float:
     return took_s
 
 
-@pytest.mark.long
 def test_a_watched_client_request_is_slowed_down_but_answered_in_time(paced: PacedCluster) -> None:
     assert 1.0 < _create(paced, "first") < 3.0
     assert _create(paced, "right-after") < 1.0, "the requests of one command share the client's patience"
@@ -122,7 +118,6 @@ def test_a_watched_client_request_is_slowed_down_but_answered_in_time(paced: Pac
     assert 1.0 < _create(paced, "later") < 3.0
 
 
-@pytest.mark.long
 def test_time_slows_down_again_after_a_waiting_client_is_answered(paced: PacedCluster) -> None:
     _create(paced, "first")
     paced.watch(1.0)
@@ -132,7 +127,6 @@ def test_time_slows_down_again_after_a_waiting_client_is_answered(paced: PacedCl
     assert paced.now_s - begun_s < 0.1
 
 
-@pytest.mark.long
 def test_without_viewers_time_is_real_and_clients_are_answered_at_once(paced: PacedCluster) -> None:
     paced.pace.watched = False
     assert _create(paced, "first") < 0.2
@@ -145,7 +139,6 @@ def test_without_viewers_time_is_real_and_clients_are_answered_at_once(paced: Pa
     assert paced.now_s - begun_s == pytest.approx(5.0, abs=0.1)
 
 
-@pytest.mark.long
 def test_time_stays_slow_enough_for_clients_that_renew_a_lease(paced: PacedCluster) -> None:
     paced.world.actions.fault("crash-host", host="worker-1")  # missed after 40 seconds, which time runs through
     paced.pace.patience.keeping_alive = 1
@@ -157,7 +150,6 @@ def test_time_stays_slow_enough_for_clients_that_renew_a_lease(paced: PacedClust
     assert paced.now_s - begun_s > 40.0
 
 
-@pytest.mark.long
 def test_the_clock_advances_during_a_constant_stream_of_writes(paced: PacedCluster) -> None:
     """Every write differs, and the next begins when the last is answered: there is always something to show."""
     world = paced.world
@@ -179,7 +171,6 @@ def test_the_clock_advances_during_a_constant_stream_of_writes(paced: PacedClust
     assert sum(passed) >= (60.0 - MAX_BEHIND_S) / CATCH_UP
 
 
-@pytest.mark.long
 def test_a_crashed_api_server_does_not_fast_forward_time(paced: PacedCluster) -> None:
     """Its static Pod is not Ready for as long as nobody starts it again: there is nothing to wait for."""
     paced.world.actions.fault("crash-process", component="cp-3/kube-apiserver")
@@ -188,7 +179,6 @@ def test_a_crashed_api_server_does_not_fast_forward_time(paced: PacedCluster) ->
     assert paced.now_s - begun_s < 90.0
 
 
-@pytest.mark.long
 def test_an_outage_under_load_is_slow_enough_to_watch(paced: PacedCluster) -> None:
     world, paced.pace.watched = paced.world, False
     load = {"command": ["sh", "-c", "while sleep 1; do wget -q -O- http://web; done"]}

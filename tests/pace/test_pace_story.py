@@ -3,6 +3,7 @@
 from collections import Counter
 
 import pytest
+from apart import booted
 from run_viewer import POD, RunViewer
 
 from orrery.kernel import MessageSent
@@ -15,7 +16,7 @@ FRAME_S = 0.025
 
 def _watch(every_message: bool) -> tuple[Counter[str], float, float]:
     """The real time spent at each line of the story of a Pod, on Raft's messages, and in all."""
-    seat = RunViewer()
+    seat = booted(RunViewer)
     run = seat.live_run
     run.kernel.run_for(6_000_000_000)
     seat.control(action="mode", mode="cinematic", every_message=every_message)
@@ -33,7 +34,6 @@ def _watch(every_message: bool) -> tuple[Counter[str], float, float]:
     return at_line, on_raft_s, whole_s
 
 
-@pytest.mark.long
 def test_the_pace_stays_at_each_line_and_hurries_past_raft() -> None:
     at_line, on_raft_s, whole_s = _watch(every_message=False)
     assert list(at_line) == ["action", "created", "scheduled", "started"]
@@ -44,7 +44,7 @@ def test_the_pace_stays_at_each_line_and_hurries_past_raft() -> None:
 
 
 def test_pages_that_animate_by_themselves_delay_neither_a_request_nor_a_client() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     run = seat.live_run
     run.audience.count_viewers(2, hidden=1, animating=1)
     began_ns = run.kernel.now_ns

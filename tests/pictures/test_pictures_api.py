@@ -19,7 +19,6 @@ def box(focus, box_id):
     return next(each for each in parts_of(focus.figure, Box | Border) if each.id == box_id)
 
 
-@pytest.mark.long
 def test_the_creation_of_a_pod_has_the_lectures_lanes_and_numbers():
     shown = shown_by("pod-creation")
     numbers = [[arrow.number for arrow in parts_of(focus.figure, Arrow)] for focus in shown]
@@ -64,7 +63,6 @@ def test_a_definition_adds_a_kind_and_refuses_what_breaks_its_rules():
     ]
 
 
-@pytest.mark.long
 def test_a_lease_runs_out_before_another_scheduler_leads():
     before, crashed, after = shown_by("scheduler-failover")
     assert box(crashed, "lease").title == box(before, "lease").title != box(after, "lease").title
@@ -72,7 +70,6 @@ def test_a_lease_runs_out_before_another_scheduler_leads():
     assert arrows(crashed) == [("not renewed", 1, True)]
 
 
-@pytest.mark.long
 def test_the_overview_gets_only_the_messages_of_the_lecture():
     run = default_run()
     flow = run.actions.apply([manifests.deployment("web")])

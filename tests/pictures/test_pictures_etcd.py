@@ -72,7 +72,7 @@ def test_a_value_in_a_few_words(value: bytes, fields: tuple[str, ...], lines: li
     assert value_lines(value, fields) == lines
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_an_encrypted_key_hides_its_value() -> None:
     boxes = titled("sealed-secret", 1, Box)
     assert "correct-horse" in text_of(boxes["settings"])
@@ -80,14 +80,14 @@ def test_an_encrypted_key_hides_its_value() -> None:
     assert {"encrypts", "unchanged"} <= {text_of(arrow.label) for arrow in parts("sealed-secret", 0, Arrow)}
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_all_members_have_the_same_entry() -> None:
     members = [box for box in parts("etcd-store", 1, Box) if box.symbol == "etcd"]
     assert sorted(box.tone for box in members) == ["green", "green", "leader"]
     assert len({box.lines for box in members}) == 1 and "color: red" in text_of(members[0])
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_compaction_removes_versions_and_only_defragmentation_shrinks_a_file() -> None:
     before, after = (titled("etcd-compaction", caption, Bar)["churn"] for caption in (0, 1))
     assert len(before.stretches) == 25 and [each.hollow for each in after.stretches] == [True, False]
@@ -97,13 +97,13 @@ def test_compaction_removes_versions_and_only_defragmentation_shrinks_a_file() -
     assert 2 * sizes[0] < min(sizes[1:])
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_one_of_two_transactions_writes() -> None:
     assert not any(arrow.refused for arrow in parts("atomic-claim", 0, Arrow))
     assert sorted(arrow.tone for arrow in parts("atomic-claim", 1, Arrow)) == ["bad", "bad", "ok", "ok"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_lease_expires_while_its_holder_hangs_and_the_late_write_is_marked() -> None:
     rows = titled("unsafe-lock", 3, Bar)
     (hang,), (expiry,) = rows["worker-1"].stretches, [pin for pin in rows["lock"].pins if pin.tone == "bad"]
@@ -111,14 +111,14 @@ def test_a_lease_expires_while_its_holder_hangs_and_the_late_write_is_marked() -
     assert [each.tone == "bad" for each in rows["data"].stretches] == [False, False, True]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_damaged_snapshot_is_told_from_its_original() -> None:
     boxes = titled("etcd-backup", 2, Box)
     assert boxes["etcd.db"].lines[0] == boxes["damaged.db"].lines[0]
     assert [boxes[name].lines[1].tone for name in ("etcd.db", "damaged.db")] == ["ok", "bad"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_restore_keeps_exactly_what_the_snapshot_has() -> None:
     rows = titled("etcd-point-in-time", 3, Bar)
     restored, lost, *_ = rows["etcd"].stretches

@@ -48,7 +48,6 @@ def test_the_time_line_has_init_containers_before_the_others() -> None:
     assert init.end - init.start == pytest.approx(3, abs=0.2)
 
 
-@pytest.mark.long
 def test_traffic_follows_readiness_and_a_restart_follows_liveness() -> None:
     container, probe, traffic = parts("probes", 1, Bar)
     assert [each.tone for each in probe.stretches] == ["wait", "ok", "bad"]
@@ -60,7 +59,6 @@ def test_traffic_follows_readiness_and_a_restart_follows_liveness() -> None:
     assert probe.pins[0].at <= first.end <= second.start
 
 
-@pytest.mark.long
 def test_use_is_drawn_against_request_and_limit() -> None:
     (memory,), (cpu,) = parts("resource-limits", 0, Bar), parts("resource-limits", 2, Bar)
     assert [pin.at for pin in memory.pins] == [32 * MIB, 128 * MIB]
@@ -79,14 +77,12 @@ def test_an_evicted_pod_is_drawn_with_what_it_used() -> None:
     assert modest.stretches[-1].end < modest.pins[0].at and greedy.stretches[-1].end > 6 * greedy.pins[0].at
 
 
-@pytest.mark.long
 def test_exec_ends_in_the_container_and_logs_at_a_file() -> None:
     assert [text_of(box.title) for box in parts("exec", 0, Box)][2:] == ["kubelet", "containerd", "clock"]
     assert sum(arrow.target == "client" for arrow in parts("exec", 1, Arrow)) >= 3
     assert [text_of(box.title) for box in parts("exec", 2, Box)][2:] == ["kubelet", "Log file"]
 
 
-@pytest.mark.long
 def test_an_image_is_refused_pulled_or_already_there() -> None:
     assert [text_of(arrow.label) for arrow in parts("image-pull", 0, Arrow) if arrow.refused] == ["not found"]
     assert labels("image-pull", 1)[-1].startswith("pulled")
@@ -98,19 +94,16 @@ def test_a_container_has_its_rights() -> None:
     assert [box.title for box in parts("security-context", 2, Box) if box.removed] == ["MKNOD", "NET_RAW"]
 
 
-@pytest.mark.long
 def test_a_sandboxed_container_has_its_own_kernel() -> None:
     assert ["gVisor" in text_of(tuple(parts("sandboxed-runtime", frame, Box))) for frame in (1, 2)] == [False, True]
 
 
-@pytest.mark.long
 def test_only_dockers_container_stops_with_its_runtime() -> None:
     tones = {box.title: box.tone for box in parts("container-runtimes", 2, Box)}
     assert [tones[name] for name in ("containerd", "Docker Engine", "on-containerd", "on-docker")] == [
         "bad", "bad", "ok", "bad"]
 
 
-@pytest.mark.long
 def test_an_alert_is_pending_for_the_time_of_its_rule() -> None:
     failing = [[box.title for box in parts("monitoring", frame, Box) if box.tone == "bad"] for frame in (0, 1)]
     assert not failing[0] and "kubelet" in failing[1]
@@ -120,7 +113,6 @@ def test_an_alert_is_pending_for_the_time_of_its_rule() -> None:
     assert plot.curves[0].points[-1][1] == max(value for _, value in plot.curves[0].points) - 1
 
 
-@pytest.mark.long
 def test_the_dashboard_gets_the_api_servers_answer() -> None:
     assert "200 OK" in labels("dashboard", 0) and "403 Forbidden" in labels("dashboard", 1)
 
@@ -135,7 +127,6 @@ def test_an_autoscalers_metric_is_a_share_or_an_amount() -> None:
     assert metric_of({"spec": spec, "status": status}) == ("requests", 0.5, 2, "")
 
 
-@pytest.mark.long
 def test_every_offered_subject_of_a_live_cluster_is_drawn_or_explained() -> None:
     run = default_run()
     run_headless(SCENES["image-pull"], run, lambda focus: None)

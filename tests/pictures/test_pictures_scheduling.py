@@ -29,7 +29,6 @@ def box(figure, title: str) -> Box:
     return next(each for each in parts_of(figure, Box) if text_of(each.title) == title)
 
 
-@pytest.mark.long
 def test_a_decision_has_every_refusal_and_totals_that_are_the_sums_of_their_bars():
     run = Simulation(7, default_config())
     drawn = []
@@ -53,7 +52,6 @@ def test_a_decision_has_every_refusal_and_totals_that_are_the_sums_of_their_bars
     assert text_of(winner.result.text) == f"{winner.stretches[-1].end:g} wins"
 
 
-@pytest.mark.long
 def test_zones_count_their_pods_and_each_node_gives_its_own_reason():
     _, waiting, placed = frames("topology-spread")
     zones = {each.title: text_of(each.state) for each in parts_of(waiting, Border) if each.id.startswith("zone:")}
@@ -67,13 +65,11 @@ def test_zones_count_their_pods_and_each_node_gives_its_own_reason():
     assert [each.title for each in parts_of(zone, Box) if each.id == arrow.target] == ["even-5"]
 
 
-@pytest.mark.long
 def test_the_queue_is_in_the_order_of_priority():
     queue = next(each for each in parts_of(frames("priority-classes")[1], Border) if each.id == "queue")
     assert [each.title for each in queue.items] == ["came-later", "came-first"]
 
 
-@pytest.mark.long
 def test_preemption_avoids_the_protected_pod_and_leaves_the_victims_outline():
     _, choosing, after = frames("preemption")
     assert refusals(choosing) == {"host:worker-1": "protected"}
@@ -82,14 +78,12 @@ def test_preemption_avoids_the_protected_pod_and_leaves_the_victims_outline():
     assert [(each.missing, text_of(each.state)) for each in node.items] == [(True, "preempted"), (False, "Running")]
 
 
-@pytest.mark.long
 def test_an_extender_refuses_nodes_or_does_not_answer():
     answered, silent, _ = frames("extender")
     assert sorted(refusals(answered)) == ["host:worker-1", "host:worker-2", "host:worker-3"]
     assert text_of(box(silent, "worker-1:8888").state) == "no response"
 
 
-@pytest.mark.long
 def test_a_volume_appears_in_its_pods_zone_and_is_out_of_reach_of_the_other():
     pending, bound, mounted, conflict, deleted = frames("volume-claim")
     assert box(pending, "No volume yet").missing
@@ -100,7 +94,6 @@ def test_a_volume_appears_in_its_pods_zone_and_is_out_of_reach_of_the_other():
     assert [text_of(each.state) for each in parts_of(deleted, Box) if each.removed] == ["deleted", "deleted"]
 
 
-@pytest.mark.long
 def test_mounting_stops_at_a_driver_that_hangs():
     waiting, failed, mounted = frames("csi-hang")
     assert box(waiting, "CSI driver").tone == "bad" and not refusals(waiting)
@@ -109,14 +102,12 @@ def test_mounting_stops_at_a_driver_that_hangs():
     assert not any(each.missing or each.tone == "bad" for each in parts_of(mounted, Box))
 
 
-@pytest.mark.long
 def test_each_pod_has_a_device_of_its_own_and_the_third_has_none():
     last = frames("device-plugin")[-1]
     assert len({arrow.target for arrow in parts_of(last, Arrow) if arrow.tone == "ok"}) == 2
     assert refusals(last) == {"host:worker-1": "none free"}
 
 
-@pytest.mark.long
 def test_a_claim_leads_to_its_device_and_the_next_one_to_another():
     _, first, broken, second = frames("gpu-claim")
     before, after = (next(each.target for each in parts_of(one, Arrow) if each.tone == "ok") for one in (first, second))
@@ -134,7 +125,6 @@ def crowded() -> Simulation:
     return run
 
 
-@pytest.mark.long
 def test_a_crowded_cluster_is_drawn_in_part_and_says_so():
     figure = PICTURES["placement"].draw(crowded(), Asked())
     assert text_of(figure.panels[0].title) == "6 of 9 nodes"

@@ -26,7 +26,6 @@ def figures(scene: str) -> list:
     return [focus.figure for focus in shown_by(scene)]
 
 
-@pytest.mark.long
 def test_a_request_ends_at_the_check_that_refused_it() -> None:
     _, anonymous, _, _, kubelet = figures("who-may")
     refused, allowed = anonymous.panels
@@ -36,7 +35,6 @@ def test_a_request_ends_at_the_check_that_refused_it() -> None:
     assert text_of(boxes(kubelet, tone="bad")[0].state) == "NodeRestriction"
 
 
-@pytest.mark.long
 def test_access_shows_the_path_or_the_missing_link() -> None:
     inside, outside, nodes, bound, escalation = figures("roles")
     assert titles(inside) == ["jane", "jane-view", "pods", "list pods"]
@@ -47,7 +45,6 @@ def test_access_shows_the_path_or_the_missing_link() -> None:
     assert titles(figures("who-may")[2], missing=True) == ["delete nodes"]
 
 
-@pytest.mark.long
 def test_each_authorizer_shows_what_it_said() -> None:
     said = [[(box.id, box.tone) for box in boxes(each, faint=False)[1:-1]] for each in figures("authorizers")]
     silent = [("Node", "unknown"), ("RBAC", "unknown")]
@@ -58,7 +55,6 @@ def test_each_authorizer_shows_what_it_said() -> None:
     ]
 
 
-@pytest.mark.long
 def test_authentication_shows_who_vouches_for_a_user_but_no_token() -> None:
     shown = figures("identity-providers")
     assert [titles(each, tone="ok") for each in shown] == [["oidc:jane"], ["lee"], ["kim"], ["system:bootstrap:abcdef"]]
@@ -66,14 +62,12 @@ def test_authentication_shows_who_vouches_for_a_user_but_no_token() -> None:
     assert not any(secret in text_of(tuple(shown)) for secret in (TOKEN_SECRET, "badge-", "eyJ"))
 
 
-@pytest.mark.long
 def test_admission_names_the_refuser_and_what_was_added() -> None:
     port, priority, good = figures("admission")
     assert titles(port, id="refuser") == ["containerPort"] and titles(priority, id="refuser") == ["Priority"]
     assert "+ account: default" in text_of(good) and "+ tolerations ×2" in text_of(good)
 
 
-@pytest.mark.long
 def test_a_webhook_refuses_changes_fails_or_is_removed() -> None:
     denied, labelled, down, removed = figures("admission-webhook")
     assert titles(denied, id="refuser", missing=False) == titles(down, id="refuser", missing=True) == ["checker"]
@@ -86,7 +80,6 @@ def test_a_policy_holds_only_where_it_is_bound() -> None:
     assert [text_of(box.state) for box in boxes] == ["passed", "not bound here"]
 
 
-@pytest.mark.long
 def test_a_quota_shows_its_pods_and_what_did_not_fit() -> None:
     _, full, _, raised = figures("quota")
     assert [(each.end, each.tone) for each in parts_of(full, Stretch)] == [(0.5, "blue"), (1, "blue"), (1.5, "bad")]
@@ -94,7 +87,6 @@ def test_a_quota_shows_its_pods_and_what_did_not_fit() -> None:
     assert [each.end for each in parts_of(raised, Stretch)] == [0.25, 0.5, 0.75, 1] and "was 1" in text_of(raised)
 
 
-@pytest.mark.long
 def test_a_flood_waits_in_its_own_queues_or_is_rejected() -> None:
     _, fair, limited = (
         {text_of(bar.title): {each.tone: each.end - each.start for each in bar.stretches} for bar in parts_of(one, Bar)}
@@ -104,7 +96,6 @@ def test_a_flood_waits_in_its_own_queues_or_is_rejected() -> None:
     assert limited["crawler"]["bad"] + limited["crawler"]["ok"] == 60
 
 
-@pytest.mark.long
 def test_a_handshake_fails_at_the_side_that_checks_the_certificate() -> None:
     refusals = [
         [(arrow.target, text_of(arrow.label)) for arrow in parts_of(each, Arrow) if arrow.refused]
@@ -113,7 +104,6 @@ def test_a_handshake_fails_at_the_side_that_checks_the_certificate() -> None:
     assert refusals == [[], [("server", "unknown authority")], [("server", "certificate required")], []]
 
 
-@pytest.mark.long
 def test_each_kubelet_is_drawn_with_its_own_certificate() -> None:
     tree, _, _, kubelets = figures("tls-links")
     of_etcd = next(border for border in parts_of(tree, Border) if border.id == "signed by etcd-ca")
@@ -122,7 +112,6 @@ def test_each_kubelet_is_drawn_with_its_own_certificate() -> None:
     assert len(clients) > 1 and [f"system:node:{box.kind}" for box in clients] == [box.title for box in certificates]
 
 
-@pytest.mark.long
 def test_a_renewed_certificate_begins_before_the_old_one_ends() -> None:
     bars = figures("kubelet-certificate")[1].panels[0].body
     old = next(row for row in bars.rows if row.stretches[0].hollow)

@@ -40,7 +40,6 @@ def played(scene_id: str) -> tuple[Simulation, list[tuple[dict[str, AppRecord], 
     return run, steps
 
 
-@pytest.mark.long
 def test_rules_work_without_kube_proxy_until_they_are_outdated() -> None:
     _, _, down, stale, renewed = shown_by("traffic")
     assert sum(int(label[1:]) for label in labels(down, tone="ok")) == 12
@@ -50,14 +49,12 @@ def test_rules_work_without_kube_proxy_until_they_are_outdated() -> None:
     assert [text_of(box.state) for box in parts_of(renewed, Box) if box.tone == "bad"] == ["removed"] * 3
 
 
-@pytest.mark.long
 def test_round_robin_is_drawn_as_turns_and_not_as_chances() -> None:
     turns = shown_by("ipvs")[-1]
     assert sorted(labels(turns, tone="ok")) == ["1, 4, 7", "2, 5, 8", "3, 6, 9"]
     assert "round robin" in text_of(turns.figure) and "chance" not in text_of(turns.figure)
 
 
-@pytest.mark.long
 def test_the_cloud_gives_the_service_its_address_and_takes_the_node_with_the_machine() -> None:
     _, ordered, asked, deleted = shown_by("load-balancer")
     boxes = {box.id: box for box in parts_of(ordered, Box)}
@@ -71,7 +68,6 @@ def test_the_cloud_gives_the_service_its_address_and_takes_the_node_with_the_mac
     assert [each.target for each in parts_of(asked, Arrow) if each.source.startswith("from ")] == ["balancer"]
 
 
-@pytest.mark.long
 def test_only_the_api_servers_without_requests_are_dimmed() -> None:
     for focus in shown_by("apiserver-crash"):
         writers = {each.source for each in parts_of(focus, Arrow) if each.target == "etcd"}
@@ -111,7 +107,6 @@ def test_the_control_loop_shows_the_deleted_pod_and_the_new_one() -> None:
     assert [box.added for box in pods] == [False, False, False, True]
 
 
-@pytest.mark.long
 def test_policies_and_their_refusals_are_in_the_records() -> None:
     _, [(_, unguarded), (closed, dropped), (opened, mixed)] = played("network-policy")
     ends = [[way.ended for way in ways if way.protocol == "traffic"] for ways in (unguarded, dropped, mixed)]
@@ -124,7 +119,6 @@ def test_policies_and_their_refusals_are_in_the_records() -> None:
     assert mixed[-1].server == f"pod:{service.endpoints[0]}"
 
 
-@pytest.mark.long
 def test_dns_queries_are_counted_with_their_answers() -> None:
     _, [_, (apps, asked), (_, searched), (_, without)] = played("cluster-dns")
     query, request = asked
@@ -145,7 +139,6 @@ def test_a_live_cluster_has_these_pictures_without_subjects() -> None:
             PICTURES[name].draw(run, asked)
 
 
-@pytest.mark.long
 def test_only_the_last_deleted_objects_keep_their_records() -> None:
     run, _ = played("cluster-dns")
     names = [f"s{number}" for number in range(GONE_KEPT + 5)]

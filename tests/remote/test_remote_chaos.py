@@ -21,7 +21,6 @@ def chaos(*arguments: str) -> list[str]:
     return done.stdout.splitlines()
 
 
-@pytest.mark.long
 def test_seeds_run_on_the_cluster_with_the_same_result(cluster: str, monkeypatch: pytest.MonkeyPatch) -> None:
     assert chaos("--ray", cluster)[1:] == chaos("--jobs", "1")[1:]
 

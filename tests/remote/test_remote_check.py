@@ -18,7 +18,6 @@ def report(*arguments):
     return done.stdout
 
 
-@pytest.mark.long
 def test_failures_are_tried_on_the_cluster_with_the_same_result(cluster):
     here = report()
     assert "Fix: Run two replicas" in here and report("--ray", cluster) == here

@@ -28,7 +28,6 @@ POD = (
 )
 
 
-@pytest.mark.long
 def test_a_run_survives_the_loss_of_its_machine(
     cluster: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -94,7 +94,6 @@ def test_the_page_lists_changes_and_deletes_custom_resources() -> None:
     assert not [row for row in inventory.rows(world.kernel.now_ns) if row.resource == kind.resource]
 
 
-@pytest.mark.long
 def test_a_pending_pod_is_marked_again_only_when_the_reason_changes() -> None:
     world = default_run()
 

@@ -2,17 +2,16 @@
 
 import pytest
 from apart import booted
+from terminal_client import default_run
 
-from orrery.cluster import default_config
 from orrery.kernel import MINUTE, SECOND, FlowStarted, Kernel, ProcessExited
-from orrery.run.simulation import Simulation
 
 
 class ChaosRun:
     """A simulation with chaos mode on; records its faults and how many etcd members ran at least."""
 
     def __init__(self, seed: int = 5, *, wild: bool = False) -> None:
-        self.simulation = Simulation(11, default_config())
+        self.simulation = default_run(11)
         self.faults: list[tuple[int, str]] = []
         self.bugs: list[str] = []
         self.etcd_least = 3
@@ -31,7 +30,7 @@ class ChaosRun:
             self.etcd_least = min(self.etcd_least, etcd.count("running"))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_same_seed_causes_the_same_faults_at_the_same_times() -> None:
     runs = [booted(ChaosRun), ChaosRun()]
     for run in runs:
@@ -43,7 +42,7 @@ def test_the_same_seed_causes_the_same_faults_at_the_same_times() -> None:
     assert other.faults != runs[0].faults
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_chaos_causes_many_kinds_of_faults_and_repairs_each() -> None:
     run = booted(ChaosRun)
     run.kernel.run_for(4 * MINUTE)
@@ -60,14 +59,14 @@ def test_chaos_causes_many_kinds_of_faults_and_repairs_each() -> None:
     assert len(run.faults) == before, "no more faults after chaos is turned off"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_gentle_chaos_never_breaks_the_etcd_quorum() -> None:
     run = ChaosRun(seed=9)
     run.kernel.run_for(5 * MINUTE)
     assert run.etcd_least >= 2
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_wild_chaos_can_break_the_etcd_quorum() -> None:
     def majority_lost(seed: int) -> bool:
         run = ChaosRun(seed=seed, wild=True)
@@ -77,7 +76,7 @@ def test_wild_chaos_can_break_the_etcd_quorum() -> None:
     assert any(majority_lost(seed) for seed in range(4))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("again", [True, False])
 def test_the_chaos_record_exists_while_chaos_is_on(again: bool) -> None:
     run = booted(ChaosRun)

@@ -16,9 +16,13 @@ ASK = "kubectl exec client -- wget -q -T 2 -O /dev/null http://web 2>/dev/null; 
 GRACEFUL = "{apiVersion: kubelet.config.k8s.io/v1beta1, kind: KubeletConfiguration, shutdownGracePeriod: 20s}"
 
 
+def _boot(config):
+    return Simulation(7, parse(config))
+
+
 def web(more="", image="nginx:1.27", config=CLUSTER):
     """A Pod on worker-1 in zone-a with a Service, and a client in zone-b."""
-    cluster = WatchedCluster(simulation=Simulation(7, parse(config)))
+    cluster = WatchedCluster(simulation=booted(_boot, config))
     cluster.apply(f"""
 apiVersion: v1
 kind: Pod

@@ -6,6 +6,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from apart import booted
 from terminal_client import default_run
 from watched_cluster import WatchedCluster
 
@@ -62,17 +63,12 @@ class RunDriver:
         return [member for member in MEMBERS if member != self.leader()]
 
 
-@pytest.fixture
-def driver() -> RunDriver:
-    return RunDriver()
-
-
 def timer_of(record: TimerRecord) -> ElectionTimer:
     return ElectionTimer(record.started_ns, record.timeout_ns, record.beat_ns)
 
 
-@pytest.mark.long
-def test_a_quiet_cluster_sends_no_new_timers_and_the_sent_ones_stay_accurate(driver: RunDriver) -> None:
+def test_a_quiet_cluster_sends_no_new_timers_and_the_sent_ones_stay_accurate() -> None:
+    driver = booted(RunDriver)
     begun = len(driver.timers)
     for _ in range(200):
         driver.play(0.025)
@@ -85,8 +81,8 @@ def test_a_quiet_cluster_sends_no_new_timers_and_the_sent_ones_stay_accurate(dri
     assert driver.record(f"timer/{driver.leader()}") is None
 
 
-@pytest.mark.long
-def test_in_slow_motion_every_timer_start_is_sent_exactly(driver: RunDriver) -> None:
+def test_in_slow_motion_every_timer_start_is_sent_exactly() -> None:
+    driver = booted(RunDriver)
     begun = len(driver.timers)
     driver.play(0.5, 5 * MILLISECOND)
     assert len(driver.timers) - begun >= 8
@@ -96,8 +92,8 @@ def test_in_slow_motion_every_timer_start_is_sent_exactly(driver: RunDriver) -> 
         assert driver.record(f"timer/{member}").started_ns == role.heard_ns
 
 
-@pytest.mark.long
-def test_without_heartbeats_the_first_timer_to_expire_starts_an_election(driver: RunDriver) -> None:
+def test_without_heartbeats_the_first_timer_to_expire_starts_an_election() -> None:
+    driver = booted(RunDriver)
     followers = driver.followers()
     driver.simulation.actions.fault("hang-process", component=driver.leader())
     driver.play(0.3)
@@ -110,8 +106,8 @@ def test_without_heartbeats_the_first_timer_to_expire_starts_an_election(driver:
     assert 0 <= standing.time_ns - ends_ns[standing.member] < 5 * MILLISECOND
 
 
-@pytest.mark.long
-def test_an_election_shows_each_vote_and_its_reason(driver: RunDriver) -> None:
+def test_an_election_shows_each_vote_and_its_reason() -> None:
+    driver = booted(RunDriver)
     old = driver.leader()
     driver.simulation.actions.fault("crash-process", component=old)
     driver.play(4.0)
@@ -127,7 +123,8 @@ def test_an_election_shows_each_vote_and_its_reason(driver: RunDriver) -> None:
     assert match[old].match == 0
 
 
-def test_every_vote_reason_is_translated_to_korean(driver: RunDriver) -> None:
+def test_every_vote_reason_is_translated_to_korean() -> None:
+    driver = booted(RunDriver)
     driver.simulation.actions.fault("cut-link", a=driver.followers()[0].partition("/")[0],
                                 b=driver.leader().partition("/")[0])
     driver.play(5.0)
@@ -142,8 +139,8 @@ def test_every_vote_reason_is_translated_to_korean(driver: RunDriver) -> None:
         assert words.ko != words.en and "/etcd" not in words.ko + words.en
 
 
-@pytest.mark.long
-def test_a_lost_quorum_is_explained_by_reachability_and_possible_votes(driver: RunDriver) -> None:
+def test_a_lost_quorum_is_explained_by_reachability_and_possible_votes() -> None:
+    driver = booted(RunDriver)
     first, second = driver.leader(), driver.followers()[0]
     assert driver.record("quorum").state == "held"
     driver.simulation.actions.fault("crash-process", component=first)
@@ -163,8 +160,8 @@ def test_a_lost_quorum_is_explained_by_reachability_and_possible_votes(driver: R
     assert driver.record("quorum").state == "held"
 
 
-@pytest.mark.long
-def test_a_partitioned_leader_is_reported_to_step_down(driver: RunDriver) -> None:
+def test_a_partitioned_leader_is_reported_to_step_down() -> None:
+    driver = booted(RunDriver)
     leader = driver.leader().partition("/")[0]
     others = [host for host in ("cp-1", "cp-2", "cp-3") if host != leader]
     driver.simulation.actions.fault("partition", groups=[[leader], others])
@@ -203,8 +200,8 @@ def invariant(record: SafetyRecord, name: str) -> Any:
     return next(invariant for invariant in record.lamps if invariant.property == name)
 
 
-@pytest.mark.long
-def test_all_invariants_hold_while_members_crash_and_leaders_change(driver: RunDriver) -> None:
+def test_all_invariants_hold_while_members_crash_and_leaders_change() -> None:
+    driver = booted(RunDriver)
     before = {invariant.property: invariant.checks for invariant in driver.record("safety").lamps}
     for _ in range(2):
         leader = driver.leader()

@@ -93,7 +93,6 @@ def whole() -> Simulation:
     return deployed()
 
 
-@pytest.mark.long
 def test_failing_projections_do_not_stop_the_run_and_recover(
     whole: Simulation, planted: PlantedErrors, caplog: pytest.LogCaptureFixture
 ) -> None:

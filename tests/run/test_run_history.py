@@ -135,7 +135,7 @@ def test_the_status_of_a_node_shows_conditions_lease_and_capacity(played: Played
     assert told["lease worker-1"].state == "good" and told["cpu"].actual_count is not None
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_old_versions_are_dropped_except_those_current_at_the_horizon(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(histories, "KEPT_BYTES", 40_000)
     monkeypatch.setattr(histories, "OFTEN_KEPT_BYTES", 60_000)

@@ -6,7 +6,6 @@ from unittest.mock import patch
 
 import pytest
 from asking import AskedCluster, demo
-from samples import one_of
 
 from orrery.kernel import SECOND
 from orrery.node.proxy.rules import Destination
@@ -115,7 +114,7 @@ def play_and_compare(run, seconds):
     return seen
 
 
-@pytest.mark.parametrize("seed", one_of(range(1, 13)))
+@pytest.mark.parametrize("seed", range(1, 13))
 def test_under_chaos(seed):
     run = demo().simulation
     run.actions.chaos(on=True, seed=seed, wild=True)

@@ -1,11 +1,11 @@
 """The records of what is inside components, hosts and Pods, built from the events that each component traces."""
 
 from collections import Counter
-from collections.abc import Iterator
 
 import orjson
 import pytest
 from aetcd.rpc import rpc_pb2
+from apart import booted
 from terminal_client import TerminalClient, default_run
 
 from orrery.cluster import default_config
@@ -71,18 +71,14 @@ def driver() -> RunDriver:
     return RunDriver()
 
 
-@pytest.fixture
-def fresh() -> Iterator[RunDriver]:
-    yield RunDriver()
-
-
 def _answered(driver: RunDriver, verb: str, resource: str) -> RequestPart | None:
     requests = driver.everywhere("kube-apiserver", RequestPart)
     return next((p for p in requests if (p.verb, p.resource) == (verb, resource) and p.ended_ns is not None), None)
 
 
-@pytest.mark.long
-def test_a_request_passes_the_stages_in_order_and_ends_with_its_response(fresh: RunDriver) -> None:
+@pytest.mark.integration
+def test_a_request_passes_the_stages_in_order_and_ends_with_its_response() -> None:
+    fresh = booted(RunDriver)
     assert _answered(fresh, "create", "configmaps") is None
     fresh.simulation.actions.apply([manifests.config_map("late", key="value")])
     while (made := _answered(fresh, "create", "configmaps")) is None:  # a server shows only its latest requests
@@ -107,8 +103,9 @@ def test_the_details_of_a_pod_have_the_limits_of_its_containers() -> None:
     assert (shown.requests, shown.limits) == ({container["name"]: "memory 64Mi"}, {container["name"]: "memory 128Mi"})
 
 
-@pytest.mark.long
-def test_deleted_rules_are_not_shown_until_kube_proxy_writes_them_again(fresh: RunDriver) -> None:
+@pytest.mark.integration
+def test_deleted_rules_are_not_shown_until_kube_proxy_writes_them_again() -> None:
+    fresh = booted(RunDriver)
     terminal = TerminalClient(fresh.simulation)
     terminal.run("ssh worker-1 iptables -t nat -F")
     assert fresh.parts("worker-1/kube-proxy", ServiceRulesPart) == []
@@ -118,8 +115,9 @@ def test_deleted_rules_are_not_shown_until_kube_proxy_writes_them_again(fresh: R
     assert len(fresh.parts("worker-1/kube-proxy", ServiceRulesPart)) == 2
 
 
-@pytest.mark.long
-def test_a_host_without_power_has_no_running_containers_and_no_rules(fresh: RunDriver) -> None:
+@pytest.mark.integration
+def test_a_host_without_power_has_no_running_containers_and_no_rules() -> None:
+    fresh = booted(RunDriver)
     assert fresh.parts("worker-1/kube-proxy", ServiceRulesPart)
     fresh.simulation.actions.fault("crash-host", host="worker-1")
     sandboxes = fresh.parts("worker-1/containerd", SandboxPart)
@@ -245,8 +243,9 @@ def test_a_pod_shows_its_volumes_probes_and_conditions(driver: RunDriver) -> Non
     assert detail.conditions["Ready"] == "True"
 
 
-@pytest.mark.long
-def test_a_crashed_api_server_loses_its_caches_and_its_backend_is_down(fresh: RunDriver) -> None:
+@pytest.mark.integration
+def test_a_crashed_api_server_loses_its_caches_and_its_backend_is_down() -> None:
+    fresh = booted(RunDriver)
     assert all(part.up for part in fresh.parts("lb/load-balancer", BackendPart))
     answered = fresh.parts("cp-2/kube-apiserver", AnswersPart)
     fresh.simulation.kernel.process("cp-2/kube-apiserver").crash()
@@ -259,8 +258,9 @@ def test_a_crashed_api_server_loses_its_caches_and_its_backend_is_down(fresh: Ru
     assert not fresh.parts("cp-2/etcd", EtcdClientsPart)[0].watches
 
 
-@pytest.mark.long
-def test_a_deleted_pod_leaves_no_items_behind(fresh: RunDriver) -> None:
+@pytest.mark.integration
+def test_a_deleted_pod_leaves_no_items_behind() -> None:
+    fresh = booted(RunDriver)
     fresh.simulation.actions.delete(PODS.plural, "default", "solo")
     fresh.run(40)
     assert [part.pod for part in fresh.everywhere("kubelet", PodWorkerPart) if "solo" in part.pod] == []
@@ -270,8 +270,9 @@ def test_a_deleted_pod_leaves_no_items_behind(fresh: RunDriver) -> None:
     assert {r.of.removeprefix("pod/") for r in records if r.of.startswith("pod/")} == uids
 
 
-@pytest.mark.long
-def test_a_crashed_kubelet_loses_its_workers_but_containers_keep_running(fresh: RunDriver) -> None:
+@pytest.mark.integration
+def test_a_crashed_kubelet_loses_its_workers_but_containers_keep_running() -> None:
+    fresh = booted(RunDriver)
     node = next(
         host for host in fresh.simulation.kernel.hosts if fresh.parts(f"{host}/kubelet", PodWorkerPart)
     )

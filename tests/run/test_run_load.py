@@ -32,7 +32,7 @@ def test_repeated_requests_are_load_and_a_single_one_is_not() -> None:
     assert request_after(900 * MILLISECOND) == [LoadRecord(server="web", until_ns=17 * SECOND)]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_one_cloud_controller_manager_leads_and_nodes_name_their_system() -> None:
     store = Simulation(7, parse(CLOUD)).store
     store.drain()

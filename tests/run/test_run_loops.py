@@ -20,7 +20,6 @@ def _zones(driver: RunDriver) -> dict[str, tuple[int, int, str, int]]:
     return {one.name: (one.ready, one.not_ready, one.state, one.eviction_period_ns // SECOND) for one in part.zones}
 
 
-@pytest.mark.long
 def test_the_leader_lists_every_loop_once_and_the_list_moves_with_the_lease() -> None:
     driver, seen = booted(RunDriver), list[str]()
     (listed,) = driver.everywhere(MANAGER, LoopsPart)

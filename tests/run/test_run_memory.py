@@ -32,7 +32,7 @@ def _instances[T](kind: type[T], others: Sequence[object] = ()) -> list[T]:
     return [found for found in gc.get_objects() if type(found) is kind and not any(found is other for other in others)]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_reads_by_etcd_clients_leave_no_objects_behind(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(history, "UNPACKED", CHUNK)
     monkeypatch.setattr(history, "BACKGROUND_KEPT", CHUNK)
@@ -58,7 +58,7 @@ def test_reads_by_etcd_clients_leave_no_objects_behind(monkeypatch: pytest.Monke
     assert recorder.counts["InputTaken"] == 6_000, "the history still has every read"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_components_that_are_down_keep_nothing_of_those_they_were_connected_to() -> None:
     others = [*_instances(ApiServer), *_instances(EtcdMember)]
     simulation = Simulation(1, default_config())
@@ -73,7 +73,7 @@ def test_components_that_are_down_keep_nothing_of_those_they_were_connected_to()
     assert len(_instances(ApiServer, others)) == len(_instances(EtcdMember, others)) == 3
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_restarted_etcd_member_keeps_one_copy_of_its_saved_state() -> None:
     others = _instances(Recovered)
     simulation = Simulation(1, default_config())
@@ -83,7 +83,7 @@ def test_a_restarted_etcd_member_keeps_one_copy_of_its_saved_state() -> None:
     assert not _instances(Recovered, others)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_components_that_crashed_leave_no_objects_behind() -> None:
     simulation = Simulation(1, default_config())
 

@@ -5,14 +5,13 @@ from __future__ import annotations
 import random
 
 import pytest
+from terminal_client import default_run
 
 from orrery.apiserver.events import RequestAudited
-from orrery.cluster import default_config
 from orrery.etcd.events import RaftLogChanged
 from orrery.kernel import SECOND, MessageSent, TraceEvent
 from orrery.records.metrics import MetricsReply
 from orrery.run.facts.timeline.time_series import LEVELS, TimeSeries, TimeSeriesSample, percentile_ms
-from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import manifests
 
 
@@ -20,7 +19,7 @@ class RecordedRun:
     """A booted simulation and all events since then."""
 
     def __init__(self) -> None:
-        self.simulation = Simulation(7, default_config())
+        self.simulation = default_run()
         self.begun_s = 10  # after boot, at a multiple of every short step length
         self.simulation.kernel.run_until(self.begun_s * SECOND)
         self.events: list[TraceEvent] = []
@@ -93,7 +92,7 @@ def test_durations_are_plausible_and_ordered(recorded_run: RecordedRun) -> None:
         assert all(least_ms <= low <= high <= most_ms for low, high in pairs), (name, pairs)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_commit_rate_is_zero_without_a_quorum() -> None:
     recorded_run = RecordedRun()
     consensus = recorded_run.simulation.projections.consensus
@@ -143,7 +142,7 @@ def test_percentiles_of_joined_samples_match_those_of_all_durations() -> None:
         assert percentile_ms(joined.durations["api"], share) == pytest.approx(true_ms, rel=0.06)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_requests_of_a_load_generator_are_counted_by_their_outcome() -> None:
     run = RecordedRun()
     container = {"name": "hey", "image": "williamyeh/hey", "args": ["-n", "20", "http://10.0.0.21:81"]}

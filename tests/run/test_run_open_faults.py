@@ -36,7 +36,7 @@ def test_a_fault_ends_when_it_is_repaired(
     assert ended_by(*steps) == ended
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_hanging_process_that_the_kubelet_restarts_is_no_longer_broken() -> None:
     live_run = LiveRun(7, default_config(), epoch_s=DEFAULT_EPOCH_S)
     live_run.pace.mode = "fastest"  # the cinematic pace stops the kernel at each line of the story

@@ -49,7 +49,7 @@ def _recorded(folder: Path) -> dict[str, object]:
     return records
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_chapter_and_its_batches_give_the_current_records(tmp_path: Path) -> None:
     live_run = played_run(tmp_path)
     live_run.snapshot()
@@ -88,7 +88,7 @@ def test_a_recording_continues_after_a_crash_even_if_the_last_line_is_incomplete
     assert orjson.loads(first.text()) == {"snapshot": {"now_ns": 5}, "batches": [{"stretch": {"to_ns": 9}}]}
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_recording_cut_at_a_time_contains_nothing_later(tmp_path: Path) -> None:
     live_run = played_run(tmp_path / "whole")
     middle_ns = (live_run.begun_ns + live_run.kernel.now_ns) // 2
@@ -105,7 +105,7 @@ def _comparable_records(live_run: LiveRun) -> dict[str, object]:
     return {k: v for k, v in live_run.store.records.items() if not k.startswith("flow/") and k != "safety"}
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_fork_starts_in_the_exact_state_of_its_parent(tmp_path: Path) -> None:
     live_run = played_run(tmp_path / "parent")
     forked_ns = live_run.kernel.now_ns
@@ -127,7 +127,7 @@ def test_a_fork_starts_in_the_exact_state_of_its_parent(tmp_path: Path) -> None:
     assert fork.info().horizon_ns == live_run.begun_ns
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("write", [to_text, to_code])
 def test_a_run_opened_from_its_document_has_the_same_digest_and_a_watchable_recording(
     write: Callable[[RunDocument], str], tmp_path: Path
@@ -149,7 +149,7 @@ def test_a_run_opened_from_its_document_has_the_same_digest_and_a_watchable_reco
     assert all(a["to_ns"] == b["from_ns"] for a, b in zip(stretches, stretches[1:], strict=False))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_short_run_fits_into_a_link() -> None:
     live_run = played_run(None, 4.0)
     assert len(to_code(document_of(live_run.kernel, live_run.config))) < 2_000
@@ -173,7 +173,7 @@ def test_an_invalid_run_document_is_refused_in_one_sentence(text: str, complaint
     assert "\n" not in str(caught.value)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_with_another_seed_the_same_inputs_happen_at_the_same_times() -> None:
     live_run = played_run(None, 2.0)
     document = document_of(live_run.kernel, live_run.config)

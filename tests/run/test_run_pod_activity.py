@@ -48,7 +48,6 @@ def _policy(*ports: int) -> dict[str, Any]:
     return {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "web"}, "spec": spec}
 
 
-@pytest.mark.long
 def test_both_ends_show_a_drop_with_its_rule_until_a_policy_allows_it() -> None:
     ports = [{"name": "a", "port": 80}, {"name": "b", "port": 81}]
     run = _start(
@@ -84,7 +83,6 @@ def test_coredns_lists_each_question_once_with_its_client_and_forgets_them_with_
     assert first not in _after(run, 1, NamesPart)
 
 
-@pytest.mark.long
 def test_prometheus_shows_targets_and_alerts_and_reports_only_changes() -> None:
     run, seen = _start(*documents("monitoring")), list[str]()
     ((server, before),) = _after(run, 70, TargetsPart).items()
@@ -103,7 +101,6 @@ def test_prometheus_shows_targets_and_alerts_and_reports_only_changes() -> None:
     assert any("NodeDown" in one.names for one in sent.notifications)
 
 
-@pytest.mark.long
 def test_a_simulated_program_uses_memory_like_any_server() -> None:
     details = _after(_start(*documents("monitoring"), *documents("dashboard")), 40, PodDetailPart)
     used = {name: use for part in details.values() for name, use in part.uses.items()}
@@ -111,7 +108,6 @@ def test_a_simulated_program_uses_memory_like_any_server() -> None:
     assert all(re.search(r"memory [1-9]\d+Mi", use) for use in used.values()), used
 
 
-@pytest.mark.long
 def test_a_kubelet_shows_the_devices_of_dra_drivers_with_their_health_and_pods() -> None:
     run = _start()
     run_headless(SCENES["gpu-claim"], run)

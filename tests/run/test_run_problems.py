@@ -162,7 +162,6 @@ def test_what_a_deleted_namespace_takes_away_is_blamed_on_it():
     assert cluster.closing_line().endswith(": the namespace shop was deleted.")
 
 
-@pytest.mark.long
 def test_the_shop_fails_a_probe_with_a_wrong_path():
     cluster = watched(shop=True)
     probe = '{name: cart, readinessProbe: {httpGet: {path: /health}}}'

@@ -104,7 +104,7 @@ def run(*arguments: str, hash_seed: str = "0") -> subprocess.CompletedProcess[st
     )
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_scripted_headless_run_always_has_the_digest_of_its_trace_file(tmp_path: Path) -> None:
     path, trace = script(tmp_path, SCRIPT), tmp_path / "run.jsonl"
     one = run("--seed", "5", "--for", "90s", "--script", str(path), "--trace", str(trace), hash_seed="1")
@@ -127,7 +127,7 @@ def test_events_after_the_end_of_a_run_are_not_written_to_the_trace_file(tmp_pat
     assert (tmp_path / "run.jsonl").read_bytes() == b"one\n"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_fault_on_an_unknown_host_ends_the_run_with_a_clear_error(tmp_path: Path) -> None:
     path = script(tmp_path, "- at: 1s\n  fault: crash-host\n  host: moon")
     result = run("--for", "5s", "--script", str(path))

@@ -4,14 +4,13 @@ from typing import Any
 
 import kube
 import pytest
+from terminal_client import default_run
 
-from orrery.cluster import default_config
 from orrery.kernel import SECOND, MessageSent
 from orrery.records.base import DisplayText, Words
 from orrery.records.sequence import SequenceReply, SequenceStep
 from orrery.run.events.history import EventHistory
 from orrery.run.narration.sequence import Sequences
-from orrery.run.simulation import Simulation
 
 pytestmark = pytest.mark.integration
 
@@ -23,7 +22,7 @@ class RunDriver:
     """A cluster with one applied flow, and the replies to requests for its sequence diagram."""
 
     def __init__(self, *documents: dict[str, Any]) -> None:
-        self.world = Simulation(7, default_config())
+        self.world = default_run()
         self.history = EventHistory(self.world.kernel)
         projections = self.world.projections
         self.sequences = Sequences(
@@ -103,7 +102,6 @@ def test_the_watches_were_opened_before_the_flow_began(solo: RunDriver) -> None:
     assert order == sorted(order)
 
 
-@pytest.mark.long
 def test_a_growing_flow_is_read_incrementally() -> None:
     driver = RunDriver(POD)
     merged: list[SequenceStep] = []
@@ -119,7 +117,6 @@ def test_a_growing_flow_is_read_incrementally() -> None:
     assert numbers == sorted(numbers) and numbers[-1] == 16
 
 
-@pytest.mark.long
 def test_every_pod_of_a_deployment_has_its_own_sixteen_steps() -> None:
     driver = RunDriver(DEPLOYMENT)
     driver.run(30)
@@ -137,7 +134,6 @@ def english(text: DisplayText) -> str:
     return text.en if isinstance(text, Words) else text
 
 
-@pytest.mark.long
 def test_delayed_messages_are_reported_with_the_reason() -> None:
     driver = RunDriver(POD)
     for worker in range(1, 5):
@@ -155,7 +151,6 @@ def test_delayed_messages_are_reported_with_the_reason() -> None:
     assert again and again[0].arrives_ns and max(driver.sixteen()) == 16
 
 
-@pytest.mark.long
 def test_a_message_to_a_hung_process_waits_at_the_target() -> None:
     driver = RunDriver(POD)
     for worker in range(1, 5):
@@ -165,7 +160,6 @@ def test_a_message_to_a_hung_process_waits_at_the_target() -> None:
     assert [(outcome.where, outcome.arrives_ns) for outcome in waiting] == [("target", None)]
 
 
-@pytest.mark.long
 def test_an_unknown_flow_is_refused() -> None:
     driver = RunDriver(POD)
     driver.run(1)

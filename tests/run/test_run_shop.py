@@ -66,7 +66,6 @@ def test_a_broken_cart_shows_in_the_logs_and_restarts_no_caller():
     assert {(pod.ready, pod.restarts) for pod in cluster.records("pod") if pod.namespace == "shop"} == {(True, 0)}
 
 
-@pytest.mark.long
 def test_autoscalers_add_pods_only_when_the_traffic_doubles():
     def ready():
         return [sum(pod.ready for pod in cluster.records("pod") if pod.name.startswith(name)) for name in usual]

@@ -255,7 +255,6 @@ def test_a_cause_that_is_no_longer_kept_is_admitted(lab: Lab, monkeypatch: pytes
     tells(lab.why("host:worker-1"), "no longer has a record of the earlier causes", "cordoned")
 
 
-@pytest.mark.long
 def test_a_short_power_failure_and_a_pinned_pod_have_their_own_causes() -> None:
     lab = Lab()
     pinned = manifests.pod("pinned")

@@ -51,7 +51,6 @@ def assert_within_limits(cluster, count):
             assert len(english(step.title)) <= LONGEST_TITLE
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("topic", STORIES)
 def test_each_action_that_writes_has_one_story(topic):
     cluster, count = shop(), 0
@@ -63,7 +62,6 @@ def test_each_action_that_writes_has_one_story(topic):
         assert_within_limits(cluster, count)
 
 
-@pytest.mark.long
 def test_the_actions_on_machines_and_a_forced_deletion_have_one_story_each():
     cluster = shop()
     pod = f"pods/{cluster.pod('api')['metadata']['name']}"
@@ -75,7 +73,6 @@ def test_the_actions_on_machines_and_a_forced_deletion_have_one_story_each():
         assert_within_limits(cluster, count)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("name", "target"), [
     (name, target) for name in BREAKING for target in TARGETS.get(FAULTS[name].target, [{}])
     if not (name == "corrupt-disk" and target == {"host": "worker-1"})
@@ -114,7 +111,6 @@ def test_one_line_is_one_story_and_a_later_change_of_its_goal_ends_it():
     assert "Changed again |" in cluster.transcript(0) and cluster.transcript().endswith("done")
 
 
-@pytest.mark.long
 def test_a_flood_of_commands_keeps_a_limited_number_of_stories():
     cluster = plain()
     for number in range(STORIES_KEPT + 5):
@@ -124,7 +120,6 @@ def test_a_flood_of_commands_keeps_a_limited_number_of_stories():
     assert len(stories) == STORIES_KEPT and sum(story.state != "done" for story in stories) <= MOST_FOLLOWED
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("line", "ending"), [
     ("delete deployment web --cascade=orphan", "Its Pods keep running, because the deletion did not cascade."),
     ("create job j --image=busybox:1.36 && kubectl patch job j -p '{\"spec\":{\"suspend\":true}}'", "is suspended"),
@@ -140,7 +135,6 @@ def test_an_unusual_command_ends_on_what_matters(line, ending):
     assert ending in cluster.transcript()
 
 
-@pytest.mark.long
 def test_a_lost_node_is_not_credited_with_pods_that_were_deleted_for_another_reason():
     cluster = plain()
     cluster.run("kubectl create deployment web --image=nginx:1.27")

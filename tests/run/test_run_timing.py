@@ -112,7 +112,7 @@ def test_every_warning_has_a_text_in_both_languages(timing: RaftTiming, round_tr
     assert all(problem.say.en and problem.say.ko and "{" not in problem.say.en for problem in told.problems)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_changed_settings_replay_with_the_same_digest() -> None:
     simulation = Simulation(9, default_config())
     simulation.raft_timing.change(50, 700)

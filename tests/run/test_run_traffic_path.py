@@ -10,7 +10,7 @@ from orrery.run.events.history import EventHistory
 from orrery.run.events.traffic_path import hops_and_rules
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_each_hop_and_rule_is_listed_in_order() -> None:
     terminal = booted(with_service)
     kernel, seen = terminal.simulation.kernel, list[TraceEvent]()

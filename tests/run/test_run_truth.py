@@ -213,7 +213,6 @@ def test_only_the_root_cause_of_an_outage_is_reported(
     driver.until(lambda: not driver.outages())
 
 
-@pytest.mark.long
 def test_the_settings_record_contains_the_timeouts_of_the_components(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(settings, "FALL", 7)
     config = default_config()

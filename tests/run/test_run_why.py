@@ -6,7 +6,6 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 import pytest
-from samples import one_in
 
 from orrery.client.events import CacheSynced, LeadershipChanged
 from orrery.cluster import default_config
@@ -176,7 +175,7 @@ def test_raft_settings_and_chaos_appear_as_causes_too(world: World) -> None:
     assert chaos in world.causes(begun)
 
 
-@pytest.mark.parametrize("case", one_in(2, CASES), ids=lambda case: f"{case[0]}")
+@pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case[0]}")
 def test_the_causes_of_a_symptom_include_the_fault(world: World, case: Any) -> None:
     name, arguments, then, symptom, most_s = case
     world.seen.clear()

@@ -23,7 +23,7 @@ def _solo_ready(seat: RunViewer) -> bool:
     return "default/solo" in seat.marks("pod-running")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_live_run_starts_with_a_ready_cluster() -> None:
     seat = booted(RunViewer)
     nodes = [r for r in seat.snapshot.records if r.type == "node"]
@@ -57,7 +57,7 @@ def test_a_client_that_has_waited_for_a_vote_is_told_so(monkeypatch: pytest.Monk
     assert b"while the class votes" in b"".join(sent)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_an_idle_cluster_runs_in_real_time() -> None:
     seat = booted(RunViewer)
     seat.play(4.0)  # CoreDNS is ready then
@@ -87,7 +87,7 @@ def test_the_clock_slows_down_only_for_visible_pages() -> None:
     assert passed_s("alone") == pytest.approx(1.0, abs=0.1)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_write_gets_the_focus_and_its_messages_are_slow_enough_to_watch() -> None:
     seat = booted(RunViewer)
     seat.control(action="mode", mode="cinematic", every_message=True)
@@ -117,7 +117,7 @@ def _webs(seat: RunViewer) -> list[PodRecord]:
     return [r for r in seat.live_run.store.records.values() if isinstance(r, PodRecord) and r.name.startswith("web-")]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_pods_of_a_crashed_worker_are_replaced_within_40_wall_seconds() -> None:
     seat = booted(RunViewer)
     seat.live_run.actions.apply([manifests.deployment("web", replicas=3)])
@@ -137,7 +137,7 @@ def test_the_pods_of_a_crashed_worker_are_replaced_within_40_wall_seconds() -> N
     assert seat.live_run.kernel.now_ns - begun_ns > 300 * SECOND, "eviction waits for the toleration"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_messages_to_a_hung_process_do_not_stop_cinematic_time() -> None:
     seat = booted(RunViewer)
     for worker in (1, 2, 3, 4):
@@ -147,7 +147,7 @@ def test_messages_to_a_hung_process_do_not_stop_cinematic_time() -> None:
     seat.play_until(lambda: seat.live_run.kernel.now_ns - begun_ns > 60 * SECOND, wall_s=60.0)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_preparation_steps_of_a_scene_run_fast() -> None:
     seat = booted(RunViewer)
     text = localized("This prepares.")
@@ -162,7 +162,7 @@ def _uid(seat: RunViewer) -> str:
     return next(r.uid for r in seat.live_run.store.records.values() if r.type == "pod" and r.name == "solo")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_every_traced_message_is_shown_with_the_same_data() -> None:
     seat = booted(RunViewer)
     flow = seat.live_run.actions.apply([POD])
@@ -206,7 +206,7 @@ def test_a_step_to_the_next_milestone_ends_at_a_mark() -> None:
     assert len(seat.marks("leader")) == before + 1 and seat.live_run.pace.paused
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize(("kind", "at_most_s"), [("event", 2), ("message", 2), ("milestone", 61)])
 def test_a_step_ends_even_when_nothing_happens(kind: str, at_most_s: int) -> None:
     seat = booted(RunViewer)
@@ -236,7 +236,7 @@ def test_an_unfinished_step_can_be_paused_or_continued() -> None:
     assert SECOND * 0.9 < seat.live_run.kernel.now_ns - at_ns < SECOND * 1.1
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize(("mode", "factor", "at_least"), [("real-time", 10.0, 9.99), ("fastest", 1.0, 100.0)])
 def test_modes_set_how_fast_time_passes(mode: str, factor: float, at_least: float) -> None:
     seat = booted(RunViewer)
@@ -265,7 +265,7 @@ def _perform(seat: RunViewer, pace: Callable[[RunViewer], None]) -> str:
     return kernel.trace.digest()
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_replay_from_the_inputs_has_the_same_digest_at_any_pace() -> None:
     seat = RunViewer(seed=11)
     digest = _perform(seat, lambda s: s.live_run.tick(0.1))
@@ -291,7 +291,7 @@ def test_a_snapshot_and_its_batches_give_the_current_records() -> None:
     assert records == {record.id: record for record in seat.live_run.snapshot().records}
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_an_event_is_explained_with_its_effects_and_its_causes_back_to_the_user() -> None:
     seat = booted(RunViewer)
     flow = seat.live_run.actions.apply([POD])
@@ -308,7 +308,7 @@ def test_an_event_is_explained_with_its_effects_and_its_causes_back_to_the_user(
     assert told.effects and told.latency_ns and told.latency_ns > 0
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_real_clients_request_is_answered_by_the_simulated_api_server() -> None:
     seat = booted(RunViewer)
     answers: list[tuple[int, object]] = []
@@ -322,7 +322,7 @@ def test_a_real_clients_request_is_answered_by_the_simulated_api_server() -> Non
     assert seat.live_run.pace.focus is None, "a read must not take the focus"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_record_of_a_deleted_pod_is_removed() -> None:
     seat = booted(RunViewer)
     seat.live_run.actions.apply([POD])

@@ -149,7 +149,7 @@ BUGS: list[tuple[Plant, str]] = [
 ]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize(("plant", "scene_id"), BUGS, ids=lambda value: getattr(value, "__name__", value))
 def test_a_planted_bug_fails_its_scene(plant: Plant, scene_id: str, monkeypatch: Patch) -> None:
     plant(monkeypatch)

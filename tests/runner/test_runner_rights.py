@@ -96,7 +96,7 @@ def test_a_question_may_name_a_resource_that_is_not_stored(
     assert not answer["allowed"] and rule in answer["rule"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_example_of_every_kind_can_be_created() -> None:
     viewer = booted(RunViewer)
     viewer.control(action="mode", mode="fastest")
@@ -204,7 +204,7 @@ def test_answers_follow_the_configured_authorizers_as_the_api_server_does(
     assert "june" in [each["name"] for each in ask(viewer, "GET", "/rights/subjects")]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_an_answer_names_the_api_servers_that_differ() -> None:
     viewer = RunViewer(config=default_config().replace(access_of={"cp-2": AccessConfig(("AlwaysAllow",))}))
     answer = ask(viewer, "GET", "/rights/question", "user=june&verb=list&resource=pods")
@@ -214,7 +214,7 @@ def test_an_answer_names_the_api_servers_that_differ() -> None:
     ]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_anonymous_may_do_nothing_if_authentication_refuses_it() -> None:
     viewer = RunViewer(config=default_config().replace(access=AccessConfig(anonymous=False)))
     viewer.control(action="mode", mode="fastest")

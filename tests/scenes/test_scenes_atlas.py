@@ -47,14 +47,14 @@ def test_every_entry_is_listed_under_its_scene() -> None:
     assert "FLOW-01" in scenes["pod-creation"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_command_prints_how_many_entries_passed() -> None:
     result = CliRunner().invoke(application, ["atlas", "--only", "STATE-14", "--only", "STATE-18"])
     assert result.exit_code == 0 and result.stdout == "2/209\n"
     assert "ok      two-writers          STATE-14 STATE-18" in result.stderr
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_the_command_shows_the_duration_of_a_scene_at_page_pace() -> None:
     result = CliRunner().invoke(application, ["atlas", "--paced", "--only", "SEC-16"])
     assert result.exit_code == 0 and result.stdout == "1/209\n"

@@ -145,7 +145,7 @@ def test_a_scene_has_short_captions_and_checks_them(scene_id: str) -> None:
     assert sum(isinstance(step, Wait | Expect) for step in scene.steps) >= 3, "a scene must check what it describes"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_scenes_can_be_played_one_after_another_on_one_cluster() -> None:
     """Each scene deletes what the previous one left, and repairs its own faults."""
     run = default_run(SEED)
@@ -164,7 +164,7 @@ def test_scenes_can_be_played_one_after_another_on_one_cluster() -> None:
     assert len(run.kernel.trace._sinks) == before, "all trace subscribers are removed"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_only_the_deployment_is_deleted_and_not_its_replica_sets() -> None:
     """If a ReplicaSet were deleted first, its Deployment would create another one with new Pods."""
     run = default_run(SEED)
@@ -172,7 +172,7 @@ def test_only_the_deployment_is_deleted_and_not_its_replica_sets() -> None:
     assert [stored.resource for stored in left_by_scenes(run.projections.objects, system=False)] == [DEPLOYMENTS]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_scene_does_not_change_the_users_objects() -> None:
     run = default_run(SEED)
     assert is_free(run)
@@ -186,7 +186,7 @@ def test_a_scene_does_not_change_the_users_objects() -> None:
     assert still.document["metadata"]["uid"] == mine.document["metadata"]["uid"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_cluster_with_any_fault_is_not_free_for_scenes() -> None:
     run = Simulation(SEED, parse("{apiVersion: orrery.dev/v1, kind: Cluster, workers: [{name: worker-1, zone: a}]}"))
     dns = next(each.name for each in run.projections.objects.all_of(PODS) if each.name.startswith("coredns"))
@@ -217,7 +217,7 @@ def _failing_steps(run: Simulation) -> tuple[Step, ...]:
     )
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("stopped", [False, True])
 def test_a_failed_or_stopped_scene_cleans_up_and_reports_the_reason(stopped: bool) -> None:
     run, wall = default_run(SEED), WallClock()
@@ -252,7 +252,7 @@ def test_the_error_of_a_failed_scene_names_the_step() -> None:
         run_headless(_scene(Do("break", lambda run: run.actions.fault("crash-host", host="nowhere"))), run)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_time_pauses_until_each_caption_is_read() -> None:
     run, wall = default_run(SEED), WallClock()
     run.kernel.run_for(20 * SECOND)
@@ -274,7 +274,7 @@ def test_time_pauses_until_each_caption_is_read() -> None:
     assert up[texts[1]] >= reading_s(texts[0]) and actions[0] >= up[texts[1]] + reading_s(texts[1])
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_presented_scene_waits_for_the_presenter_at_each_caption() -> None:
     run, wall = default_run(SEED), WallClock()
     run.kernel.run_for(20 * SECOND)
@@ -314,7 +314,7 @@ def test_a_caption_appears_with_its_steps_and_waits_after_them() -> None:
     assert record().step == 0 and state.deployment(player.run, "web") is not None
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize(("fault", "arguments"), [
     ("crash-host", {"host": "worker-1"}), ("hang-process", {"component": "cp-1/etcd"}),
     ("cut-link", {"a": "cp-1", "b": "cp-2"}), ("partition", {"groups": [["cp-1"], ["cp-2", "cp-3"]]}),

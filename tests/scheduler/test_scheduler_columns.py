@@ -28,7 +28,7 @@ from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo, Snapshot
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("first", range(0, 300, 50))
 def test_columns_and_reference_agree_on_random_changing_clusters(first: int) -> None:
     for seed in range(first, first + 50):

@@ -92,7 +92,7 @@ def test_the_unchanged_document_is_valid() -> None:
     assert [framework.profile for framework in parse_configuration(DOCUMENT).frameworks()] == ["a", "b"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("how", ["instead", "without", "twice", "more"])
 def test_random_values_are_used_or_rejected_in_one_sentence(how: str) -> None:
     junk: list[Any] = JUNK if how == "instead" else ["more", 3, None] if how == "more" else [None]

@@ -283,7 +283,7 @@ def _after(pod: Object, node: Object, there: list[Object], remedies: tuple[Remed
     return decide(pod, [node], there)
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @pytest.mark.parametrize("seed", range(12))
 def test_the_remedies_of_every_refusal_are_sufficient_and_necessary(seed: int) -> None:
     chance = random.Random(seed)

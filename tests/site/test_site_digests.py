@@ -24,7 +24,6 @@ def files(tmp_path_factory):
     return next(folder.glob("files-*"))
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("names", [" ".join(NAMES[at : at + AT_ONCE]) for at in range(0, len(NAMES), AT_ONCE)])
 def test_pyodide_gives_the_digests_of_cpython(files, names):
     there = node(Path(__file__).with_name("site_digests.mjs"), files, names, failure="Pyodide has failed")

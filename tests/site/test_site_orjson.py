@@ -72,7 +72,7 @@ def outcome(work: Callable[[], object], *refusals: type[Exception]) -> object:
         return "refused"
 
 
-@pytest.mark.long
+@pytest.mark.integration
 @given(VALUES, st.sets(st.sampled_from(OPTIONS)), st.booleans())
 def test_values_are_written_as_the_same_bytes(value: object, options: set[str], converts: bool) -> None:
     def written(module: Any) -> object:
@@ -109,7 +109,7 @@ def test_the_same_is_read(text: Any) -> None:
     )
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_fragments_are_taken_as_they_are() -> None:
     for module in (ours, orjson):
         assert module.dumps({"a": module.Fragment(b'"\xc3\xa9"')}) == b'{"a":"\xc3\xa9"}'

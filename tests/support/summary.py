@@ -6,10 +6,9 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 import pytest
-from selection import SHARES
 
 MOST_NAMED = 30  # failures
-COMMANDS = {"long": "make test-long", "integration": "make test-integration"}  # by mark
+COMMANDS = {"weekly": "make test-weekly", "integration": "make test-integration"}  # by mark
 BEGINNING = "The test processes (pytest calls them nodes) first collect the tests. Then each dot is a passed test."
 LEFT_OUT = pytest.StashKey[Counter[str]]()  # how many tests, by the command that runs them
 
@@ -43,8 +42,6 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: p
         for name, line in report.user_properties:
             if name == "summary":
                 terminalreporter.line(line)
-    if (share := config.getoption("--share")) is not None:
-        terminalreporter.line(f"This is share {(share - 1) % SHARES + 1} of {SHARES}.")
     if left_out := [f"{count:,} of `{command}`" for command, count in sorted(config.stash[LEFT_OUT].items())]:
         terminalreporter.line(f"Tests that this run leaves out: {', '.join(left_out)}.")
     if failed := list(dict.fromkeys(_failed(terminalreporter))):

@@ -28,7 +28,6 @@ def user() -> Iterator[TerminalClient]:
     client.simulation.terminal.close(client.session)
 
 
-@pytest.mark.long
 def test_a_shell_in_a_container_has_its_own_prompt_and_state(user: TerminalClient) -> None:
     user.run("kubectl exec -it $(kubectl get pod web -o name) -- bash")
     assert (user.kind, user.prompt) == ("reading", "root@web:/# ")

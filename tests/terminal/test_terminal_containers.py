@@ -42,7 +42,7 @@ def test_a_container_can_download_a_page_and_install_a_program(terminal: Termina
     assert "%CPU %MEM" in shown and "nginx: master process" in shown
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_nginx_needs_its_upstream_and_websites_have_only_a_front_page(terminal: TerminalClient) -> None:
     start(terminal, "front", "{containers: [{name: a, image: 'gcr.io/google-samples/hello-frontend:1.0'}]}", seconds=20)
     assert 'host not found in upstream "hello" in' in terminal.run("kubectl logs front")

@@ -25,7 +25,7 @@ def see(name: str) -> Any:
     return json.loads(other.run(f"kubectl get pod {name} -o json"))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_an_ephemeral_container_sees_the_processes_of_its_target() -> None:
     user = terminal()
     printed = user.run("kubectl debug -it web --image=busybox:1.36 --target=web -c look --profile=general")

@@ -13,7 +13,7 @@ spec: {minAvailable: 4, selector: {matchLabels: {app: guarded}}}
 EOF"""
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_drain_evicts_unprotected_pods_and_reports_blocked_ones() -> None:
     terminal = fresh()
     for name in ("guarded", "free"):

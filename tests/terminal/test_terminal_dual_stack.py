@@ -83,7 +83,6 @@ def test_nodes_pods_and_services_have_addresses_and_names_of_both_families() -> 
     assert terminal.run(slices) == "10.244.1.3" and "2001:db8" not in terminal.run("kubectl get service both")
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("cloud", ["cloud: {}", ""])
 def test_a_kubelet_keeps_reporting_a_node_with_two_internal_addresses(cloud: str) -> None:
     terminal = TerminalClient(Simulation(7, parse(EXAMPLE.read_text().replace("cloud: {}", cloud) + SMALL)))
@@ -96,7 +95,6 @@ def test_a_kubelet_keeps_reporting_a_node_with_two_internal_addresses(cloud: str
     assert terminal.run(f"kubectl get node worker-2 -o jsonpath='{fields}'").split()[:3] == ["110", "10.0.0.22", NODE]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("mode", "tool", "rule", "flush"), [
     ("iptables", "ip6tables-save", f"-j DNAT --to-destination [{WEB}]:80", "ip6tables -t nat -F"),
     ("nftables", "nft list table ip6 kube-proxy", "fd00:10:96::a . tcp . 80 : goto", "nft delete table ip6 kube-proxy"),

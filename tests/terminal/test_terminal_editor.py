@@ -58,7 +58,6 @@ def change(page: TerminalClient, old: str, new: str) -> str:
     return leave(page)
 
 
-@pytest.mark.long
 def test_only_a_save_that_succeeds_is_an_action(page: TerminalClient) -> None:
     actions = StudentActions(page.simulation)
     page.run("ssh worker-1")
@@ -134,7 +133,6 @@ def test_the_home_folder_outlasts_a_session_that_is_closed_while_editing(page: T
     assert TerminalClient(page.simulation, page=True).run("say $do; rm .bashrc") == "it\n"
 
 
-@pytest.mark.long
 def test_a_replay_repeats_the_edits(page: TerminalClient) -> None:
     opened(page, "vi again")
     save(page, "again", "kept\n")

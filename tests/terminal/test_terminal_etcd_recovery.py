@@ -35,7 +35,6 @@ def _log(terminal: TerminalClient) -> str:
     return terminal.run("crictl logs $(crictl ps -a --name etcd -q | head -1)")
 
 
-@pytest.mark.long
 def test_etcd_uses_the_folder_that_its_manifest_mounts() -> None:
     terminal = booted(_small)
     terminal.run("kubectl create configmap early; etcdctl snapshot save /opt/a.db; kubectl create configmap later")
@@ -46,7 +45,6 @@ def test_etcd_uses_the_folder_that_its_manifest_mounts() -> None:
     terminal.run("kubectl create deployment web --image=nginx; kubectl rollout status deployment web", limit_s=90)
 
 
-@pytest.mark.long
 def test_an_empty_folder_starts_an_empty_cluster_and_the_old_one_can_come_back() -> None:
     terminal = booted(_small)
     terminal.run("kubectl create configmap early")
@@ -69,7 +67,6 @@ def test_wrong_flags_end_etcd_with_its_message() -> None:
         assert message in _log(terminal)
 
 
-@pytest.mark.long
 def test_a_restore_under_a_running_member_counts_after_its_restart() -> None:
     terminal = booted(_small)
     terminal.run("kubectl create configmap early; etcdctl snapshot save /opt/a.db; kubectl create configmap later")
@@ -81,7 +78,6 @@ def test_a_restore_under_a_running_member_counts_after_its_restart() -> None:
     assert _names(terminal) == ["early"]
 
 
-@pytest.mark.long
 def test_the_survivors_database_is_restored_without_its_checksum() -> None:
     terminal = fresh(host="cp-1")
     terminal.run("kubectl create configmap kept; sleep 1")

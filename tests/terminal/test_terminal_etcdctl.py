@@ -40,7 +40,6 @@ def test_cmd_09_streams_each_pod_as_it_is_written() -> None:
     assert orjson.loads(events[-1][2])["status"]["phase"] == "Running"
 
 
-@pytest.mark.long
 def test_the_lectures_health_command_works(terminal: TerminalClient) -> None:
     flags = (
         "--endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt "
@@ -107,7 +106,6 @@ def test_a_member_serves_metrics_and_its_health_on_its_own_host() -> None:
     assert "RAFT NO LEADER" in terminal.run("sleep 5; curl -s http://127.0.0.1:2381/readyz", limit_s=60)
 
 
-@pytest.mark.long
 def test_metrics_can_be_opened_for_other_hosts() -> None:
     flags = replace(default_config().etcd_flags, metrics_urls="http://127.0.0.1:2381,http://0.0.0.0:2381")
     terminal = TerminalClient(Simulation(7, default_config().replace(etcd_flags=flags)), host="worker-1")
@@ -135,7 +133,6 @@ def test_tables_look_as_in_the_documentation_of_etcdctl() -> None:
     assert [duration(n) for n in (2_345_678, 912_340, 1_500_000_000, 12)] == ["2.345678ms", "912.34µs", "1.5s", "12ns"]
 
 
-@pytest.mark.long
 def test_external_etcd_members_are_the_default_endpoints() -> None:
     config = default_config().replace(etcd=etcd_hosts(["etcd1", "etcd2", "etcd3"]))
     terminal = TerminalClient(Simulation(7, config))

@@ -21,7 +21,6 @@ def test_the_tools_show_the_values_of_the_host(terminal: TerminalClient) -> None
     assert int(after) - int(before) in (1024, 1025)
 
 
-@pytest.mark.long
 def test_a_snapshot_survives_cp_mv_tar_and_scp(terminal: TerminalClient) -> None:
     terminal.run("mkdir /backup; etcdctl snapshot save /backup/a.db")
     copies = "cp /backup/a.db b; mv b /mnt/c; tar cf t -C /mnt c; mkdir d; tar xf t -C d; scp -qr d cp-2:/srv/e"
@@ -49,7 +48,6 @@ def test_a_chroot_has_the_files_and_commands_of_the_terminal(terminal: TerminalC
     assert (first, count) == ("one", "1") and pulled.startswith("Image is up to date") and "active" in middle
 
 
-@pytest.mark.long
 def test_etcd_starts_from_a_data_directory_that_was_packed_and_moved_back() -> None:
     terminal = fresh()
     terminal.run("etcdctl put k v; systemctl stop etcd; tar czf /mnt/e.tgz -C /var/lib etcd; rm -r /var/lib/etcd")

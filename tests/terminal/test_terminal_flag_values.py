@@ -56,7 +56,7 @@ def lists_of(verbs: tuple[Verb, ...]) -> list[tuple[str, Flag]]:
     return own + [each for verb in verbs for each in lists_of(verb.verbs)]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_every_list_flag_refuses_the_quotes_that_the_real_one_refuses(tmp_path: Path) -> None:
     """With --help, kubectl reads its flags and contacts no server."""
     for command, flag in [*lists_of(VERBS), *(("get", flag) for flag in GLOBAL if flag.kind == "array")]:

@@ -142,7 +142,7 @@ class Reading:
             patch.setattr(ParsedOptions, name, noting(getattr(ParsedOptions, name)))
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_every_command_reads_each_flag_that_it_declares(monkeypatch: pytest.MonkeyPatch) -> None:
     """A new flag or command fails here until a line above makes the command read it."""
     terminal = TerminalClient(Simulation(7, parse(CONFIG)))

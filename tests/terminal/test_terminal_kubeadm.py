@@ -90,7 +90,7 @@ def test_a_worker_leaves_and_joins_only_with_the_right_token_and_hash(terminal: 
     assert terminal.run("kubectl wait --for=condition=Ready node/worker-1 pod/web").count("condition met") == 2
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_node_does_not_join_without_its_runtime_or_with_swap() -> None:
     terminal = cluster()
     join = on(terminal, "cp-1", "kubeadm token create --print-join-command").strip()
@@ -127,7 +127,7 @@ def test_the_upgrade_guide_from_beginning_to_end(terminal: TerminalClient) -> No
     assert "--allow-downgrades" in on(terminal, "worker-1", "apt-get install -y kubelet=1.37.0-1.1")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_addons_wait_for_the_last_control_plane_and_a_reset_one_leaves_etcd() -> None:
     terminal = cluster(3)
     for host in ("cp-1", "cp-2", "cp-3"):
@@ -142,7 +142,7 @@ def test_addons_wait_for_the_last_control_plane_and_a_reset_one_leaves_etcd() ->
     assert "cp-3" in terminal.run("kubectl get nodes")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_an_upgrade_that_fails_puts_the_manifests_back() -> None:
     terminal = cluster()
     flag = "scheduler: {extraArgs: [{name: no-such-flag, value: x}]}"

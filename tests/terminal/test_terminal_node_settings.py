@@ -2,6 +2,7 @@
 outside."""
 
 import pytest
+from apart import booted
 from terminal_client import Simulation, TerminalClient
 
 from orrery.cluster import parse
@@ -22,8 +23,7 @@ SETTINGS = """{apiVersion: kubelet.config.k8s.io/v1beta1, kind: KubeletConfigura
   shutdownGracePeriod: 30s, containerLogMaxSize: 1Mi, authorization: {mode: AlwaysAllow}}"""
 
 
-@pytest.fixture
-def terminal() -> TerminalClient:
+def _terminal() -> TerminalClient:
     found = TerminalClient(Simulation(7, parse(CLUSTER)))
     found.wait(10)
     return found
@@ -36,8 +36,8 @@ def create(terminal: TerminalClient, name: str, container: str) -> None:
     terminal.wait(10)
 
 
-@pytest.mark.long
-def test_a_new_cpu_policy_needs_a_restart_and_a_new_state_file(terminal: TerminalClient) -> None:
+def test_a_new_cpu_policy_needs_a_restart_and_a_new_state_file() -> None:
+    terminal = booted(_terminal)
     terminal.run("ssh worker-1")
     assert not terminal.run(f"printf 'cpuManagerPolicy: static\\nkubeReserved: {{cpu: 500m}}\\n' >> {FILE}")
     terminal.run("systemctl restart kubelet; sleep 1")
@@ -48,7 +48,8 @@ def test_a_new_cpu_policy_needs_a_restart_and_a_new_state_file(terminal: Termina
     assert terminal.run("kubectl get nodes -o jsonpath={..allocatable.cpu}").split() == ["4", "3500m", "4"]
 
 
-def test_the_file_holds_all_settings_and_a_wrong_one_stops_the_kubelet(terminal: TerminalClient) -> None:
+def test_the_file_holds_all_settings_and_a_wrong_one_stops_the_kubelet() -> None:
+    terminal = booted(_terminal)
     ignored, bare = list[str](), KubeletConfig(node_name="worker-1", pod_cidr="")
     config = configured(bare, parse(f"{CLUSTER}\n---\n{SETTINGS}").kubelet)
     file = KubeletFile(bare, config)
@@ -65,9 +66,8 @@ def test_the_file_holds_all_settings_and_a_wrong_one_stops_the_kubelet(terminal:
     assert "failed to load kubelet config file" in terminal.run("ssh worker-2 journalctl -u kubelet")
 
 
-def test_an_extended_resource_that_is_removed_from_the_capacity_is_no_longer_allocatable(
-    terminal: TerminalClient,
-) -> None:
+def test_an_extended_resource_that_is_removed_from_the_capacity_is_no_longer_allocatable() -> None:
+    terminal = booted(_terminal)
     for amount, shown in (('"4"', 2), ("null", 0)):
         patch = f'{{"status": {{"capacity": {{"example.com/dongle": {amount}}}}}}}'
         terminal.run(f"kubectl patch node worker-1 --subresource=status -p '{patch}'")
@@ -75,7 +75,8 @@ def test_an_extended_resource_that_is_removed_from_the_capacity_is_no_longer_all
         assert terminal.run("kubectl get node worker-1 -o jsonpath={.status}").count("dongle") == shown
 
 
-def test_node_ports_answer_at_the_external_addresses_of_nodes(terminal: TerminalClient) -> None:
+def test_node_ports_answer_at_the_external_addresses_of_nodes() -> None:
+    terminal = booted(_terminal)
     create(terminal, "echo", "image: registry.k8s.io/echoserver:1.10")
     terminal.run("kubectl create service nodeport echo --tcp=8080 --node-port=30001; sleep 2")
     addresses = terminal.run("""kubectl get nodes -o jsonpath='{..addresses[?(@.type=="ExternalIP")].address}'""")
@@ -90,7 +91,8 @@ def test_node_ports_answer_at_the_external_addresses_of_nodes(terminal: Terminal
     assert "1 received" in terminal.run(f"ping -c 1 {addresses.split()[1]}")
 
 
-def test_the_pause_image_has_no_other_program(terminal: TerminalClient) -> None:
+def test_the_pause_image_has_no_other_program() -> None:
+    terminal = booted(_terminal)
     create(terminal, "idle", "image: registry.k8s.io/pause:3.9")
     create(terminal, "wrong", "image: registry.k8s.io/pause:3.9, command: [sleep, '99']")
     assert '"sh": executable file not found' in terminal.run("kubectl exec idle -- sh")
@@ -99,6 +101,7 @@ def test_the_pause_image_has_no_other_program(terminal: TerminalClient) -> None:
     assert "/pause" in terminal.run("kubectl logs idle -c look")
 
 
-def test_components_speak_http_2_only_with_tls(terminal: TerminalClient) -> None:
+def test_components_speak_http_2_only_with_tls() -> None:
+    terminal = booted(_terminal)
     assert terminal.run("curl -si localhost:10249/proxyMode").startswith("HTTP/1.1 200 OK")
     assert terminal.run("curl -ski https://localhost:6443/livez").startswith("HTTP/2 200")

@@ -5,7 +5,6 @@ import re
 from pathlib import Path
 
 import pytest
-from samples import one_in
 from terminal_client import TerminalClient, default_run
 from watched_cluster import WatchedCluster
 
@@ -31,7 +30,7 @@ def edited(name, change, kind="configmap", namespace="kube-system"):
     return f"kubectl -n {namespace} get {kind} {name} -o yaml | sed '{change}' | kubectl replace -f -"
 
 
-@pytest.mark.parametrize(("line", "notice"), one_in(3, [
+@pytest.mark.parametrize(("line", "notice"), [
     (
         "ssh worker-2 'echo readOnlyPort: 10255 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'",
         f"worker-2: kubelet {IGNORES} readOnlyPort",
@@ -72,7 +71,7 @@ def edited(name, change, kind="configmap", namespace="kube-system"):
      f"traefik {IGNORES} --ping, TRAEFIK_API"),
     ("kubectl run db --image=postgres:17 --env=POSTGRES_PASSWORD=a -- -c work_mem=1 --port=1",
      f"{IGNORES} -c work_mem"),
-], is_row=True))
+])
 def test_a_setting_is_named_once(line, notice):
     terminal = person()
     (found,) = notices(terminal, line)

@@ -35,7 +35,6 @@ def test_the_pod_starts_and_ends_the_process() -> None:
     assert not process.alive
 
 
-@pytest.mark.long
 def test_faults_and_wrong_settings_show_in_the_pod() -> None:
     terminal = fresh(host="worker-1")
     terminal.wait(5)

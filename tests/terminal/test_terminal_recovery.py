@@ -20,7 +20,6 @@ from orrery.teaching.scenes.atlas import SEED
 pytestmark = pytest.mark.integration
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("scene", ["etcd-disaster", "etcd-force-new", "etcd-point-in-time"])
 def test_raft_invariants_hold_after_a_cluster_is_restored(scene: str) -> None:
     invariants, world = RaftInvariants(), default_run(SEED)
@@ -32,7 +31,6 @@ def test_raft_invariants_hold_after_a_cluster_is_restored(scene: str) -> None:
     assert invariants.checks["ElectionSafety"] >= 1 and invariants.checks["StateMachineSafety"] > 100
 
 
-@pytest.mark.long
 def test_etcd_backup_survives_a_member_crash_and_restores_any_revision(tmp_path: Path) -> None:
     terminal = fresh()
     other = TerminalClient(terminal.simulation, host="cp-2")
@@ -102,7 +100,6 @@ def test_writes_to_a_standby_etcd_do_not_change_the_records_of_the_cluster() -> 
     assert terminal.run("etcdctl --endpoints standby-1:2379 get k --print-value-only") == "2\n"
 
 
-@pytest.mark.long
 def test_make_mirror_copies_a_prefix_and_requires_a_destination() -> None:
     world = Simulation(SEED, default_config().replace(standby=standby_hosts(1)))
     terminal, other = TerminalClient(world), TerminalClient(world)

@@ -152,7 +152,7 @@ def test_a_command_whose_process_is_killed_ends_with_a_message() -> None:
     assert "client/kubectl is crashed" in terminal.run("kubectl get pods")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_abandoned_sessions_are_closed() -> None:
     terminal = fresh()
     terminal.stream("sleep 100000")
@@ -183,7 +183,7 @@ def test_a_shell_is_not_shown_as_a_component_on_the_stage() -> None:
     assert "cp-1/shell" not in store.records and "cp-1/etcd" in store.records
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_run_with_a_terminal_session_replays_with_the_same_digest() -> None:
     terminal = fresh()
     for line in ("etcdctl put /a b && etcdctl get / --prefix --keys-only > keys.txt; wc -l keys.txt", "ping -c 2 cp-2"):

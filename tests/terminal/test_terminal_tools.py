@@ -28,7 +28,7 @@ def plain(text: str) -> list[str]:
     return re.sub(r"\x1b\[[0-9;]*m", "", text).splitlines()
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_cmd_06_follows_the_audit_log_of_the_local_api_server() -> None:
     terminal = fresh()
     terminal.stream('tail -f /var/log/audit.log | grep "Pod"')
@@ -119,7 +119,7 @@ def test_systemctl_stops_and_starts_a_service_and_the_journal_records_it() -> No
     assert "Unit nothing.service could not be found." in terminal.run("systemctl status nothing")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_crictl_queries_the_container_runtime_over_cri() -> None:
     terminal = fresh(host="worker-1")
     terminal.simulation.actions.apply([deployment("web", replicas=8)])
@@ -185,7 +185,7 @@ def test_curl_requests_are_anonymous(terminal: TerminalClient) -> None:
     assert "Couldn't connect to server" in terminal.run("curl -k https://worker-1:6443/healthz")
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_curl_reaches_a_service_and_tcpdump_shows_the_translated_addresses() -> None:
     terminal = fresh()
     terminal.run("kubectl create deployment web --image=gcr.io/google-samples/hello-app:1.0")
@@ -212,7 +212,7 @@ def test_curl_reaches_a_service_and_tcpdump_shows_the_translated_addresses() -> 
     assert re.search(r"IP 10\.0\.0\.21\.\d+ > 10\.244\.\d+\.2\.8080: Flags \[S\]", packets), packets
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_component_runs_as_long_as_its_manifest_is_there() -> None:
     terminal = fresh(host="cp-1")
     assert "- --name=cp-1\n" in terminal.run("cat /etc/kubernetes/manifests/etcd.yaml")
@@ -228,7 +228,7 @@ def test_a_component_runs_as_long_as_its_manifest_is_there() -> None:
     assert terminal.run("kubectl get pod etcd-cp-1 -n kube-system --no-headers").split()[1:3] == ["1/1", "Running"]
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_hung_component_is_restarted_by_its_liveness_probe() -> None:
     terminal = fresh(host="cp-1")
     kernel, pod = terminal.simulation.kernel, "kubectl get pod kube-scheduler-cp-2 -n kube-system --no-headers"

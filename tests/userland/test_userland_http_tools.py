@@ -126,7 +126,6 @@ _WGET = (
 _LEFT_OUT = re.compile(r"\d{4}-\d\d-\d\d [\d:]{8}|\([\d.]+ .?B/s\) |^ +0K .*\n\n|^.* \|\**\|.*ETA\n", re.MULTILINE)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("program", "arguments"), [
     *(("curl", each) for each in _CURL), *((program, each) for program in ("wget", "busybox") for each in _WGET),
 ])

@@ -76,7 +76,6 @@ def test_the_recording_can_be_read_chapter_by_chapter(server: LiveServer) -> Non
     assert server.get("/api/recording/999")[0] == 404
 
 
-@pytest.mark.long
 def test_a_run_opened_from_its_link_or_file_has_the_same_digest(server: LiveServer, tmp_path: Path) -> None:
     server.post("/api/fault", {"fault": "heal-all"})
     server.post("/api/control", {"action": "pause"})
@@ -153,7 +152,6 @@ def test_real_clients_of_two_branches_do_not_meet(server: LiveServer) -> None:
     assert mine(maps, None)[0] == 404
 
 
-@pytest.mark.long
 def test_a_scene_that_needs_another_cluster_opens_in_its_own_branch(server: LiveServer) -> None:
     for left in server.get("/api/branches")[1][1:]:
         server.post("/api/branch", {"id": left["id"], "action": "close"})

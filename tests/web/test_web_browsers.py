@@ -102,7 +102,6 @@ def labels_in(member: Member, branch: str) -> str:
     return member.http.get("/api/object", params={"resource": "nodes", "name": "cp-1", "branch": branch}).text
 
 
-@pytest.mark.long
 def test_an_attempt_moves_between_browser_and_server_and_is_checked_by_replay(server, presenter, tmp_path):
     async def work():
         student = Member(server)
@@ -145,7 +144,6 @@ def test_an_attempt_moves_between_browser_and_server_and_is_checked_by_replay(se
     assert graded.stdout.splitlines()[1].split()[:2] == ["A", "1"], graded
 
 
-@pytest.mark.long
 def test_a_student_has_the_name_of_their_last_own_branch_but_not_that_of_a_fork(server):
     student = Member(server)
     for query, name in (("", "first"), ("", "Hana"), ("?fork=true", "what if")):
@@ -153,7 +151,6 @@ def test_a_student_has_the_name_of_their_last_own_branch_but_not_that_of_a_fork(
     assert student.http.get("/api/access").json()["name"] == "Hana"
 
 
-@pytest.mark.long
 def test_a_branch_in_the_browser_has_the_digest_of_one_on_the_server(server, tmp_path):
     async def work():
         student = Member(server)
@@ -171,7 +168,6 @@ def test_a_branch_in_the_browser_has_the_digest_of_one_on_the_server(server, tmp
     asyncio.run(work())
 
 
-@pytest.mark.long
 def test_a_claim_that_the_replay_does_not_confirm_earns_nothing(server, presenter):
     student = Member(server)
     attempt = {"exercise": "label", "seed": 1, "epoch_s": 10**9, "inputs": [], "until_ns": 10**9, "until_steps": 0}
@@ -192,7 +188,6 @@ def test_a_claim_that_the_replay_does_not_confirm_earns_nothing(server, presente
     assert "no exercise 'other'" in report(student, "laptop", exercise="other").text
 
 
-@pytest.mark.long
 def test_a_page_that_is_away_gets_the_lesson_and_the_branches_but_no_run(server, presenter):
     with connect(f"ws://127.0.0.1:{server.port}/ws") as socket:
         socket.send(json.dumps({"type": "hello", "is_away": True}))

@@ -171,7 +171,6 @@ def test_calls_and_connections_are_limited(etcd: OurEtcd) -> None:
     assert Caller(etcd.ports[0]).put() == "OK"
 
 
-@pytest.mark.long
 def test_the_server_explains_how_to_use_etcdctl_and_skips_ports_that_are_in_use(tmp_path: Path) -> None:
     ports = [free_port() for _ in range(3)]
     with socket.socket() as taken:

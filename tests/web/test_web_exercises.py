@@ -242,7 +242,6 @@ def test_a_goal_about_the_future_is_tried_beside_the_run(server: LiveServer) -> 
     assert other.record["state"] == "passed"
 
 
-@pytest.mark.long
 def test_other_branches_are_no_way_round(server: LiveServer) -> None:
     student = Student(server)
     student.ask("open").raise_for_status()
@@ -364,7 +363,6 @@ def test_an_exam_has_no_help_and_an_end(server: LiveServer) -> None:
             person.ask(action, exam=repeated).raise_for_status()
 
 
-@pytest.mark.long
 def test_a_vote_pauses_no_exercise(server: LiveServer) -> None:
     student, presenter = Student(server), Student(server, presents=True)
     presenter.send("start", id=presenter.post("lessons", text=QUESTION).raise_for_status().json()["id"])
@@ -377,7 +375,6 @@ def test_a_vote_pauses_no_exercise(server: LiveServer) -> None:
         presenter.send("end")
 
 
-@pytest.mark.long
 def test_a_lesson_tells_its_exercise(server: LiveServer) -> None:
     presenter = Student(server, presents=True)
     lessons = presenter.get("lessons").json()["lessons"]  # other tests add theirs
@@ -386,7 +383,6 @@ def test_a_lesson_tells_its_exercise(server: LiveServer) -> None:
     presenter.send("end")
 
 
-@pytest.mark.long
 def test_without_a_class_real_clients_follow_the_attempt(tmp_path: Path) -> None:
     (tmp_path / "exercise.yaml").write_text(EXERCISE)
     server = LiveServer(tmp_path, "--lesson", str(tmp_path / "exercise.yaml"))
@@ -404,7 +400,6 @@ def test_without_a_class_real_clients_follow_the_attempt(tmp_path: Path) -> None
         server.close()
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("crashes", [False, True])
 def test_progress_survives_the_server(tmp_path: Path, crashes: bool) -> None:
     server = start(tmp_path)
@@ -441,7 +436,6 @@ def test_without_in_browser_no_student_gets_an_exercise_or_reports_progress(serv
     assert all(reply.status_code == 422 and "--in-browser" in reply.text for reply in (task, told))
 
 
-@pytest.mark.long
 def test_open_attempts_keep_their_clusters_and_the_newcomer_is_told_at_the_limit(server):
     student, branches = Student(server), []
     with contextlib.ExitStack() as pages:

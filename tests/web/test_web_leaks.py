@@ -17,7 +17,6 @@ from collections.abc import Awaitable, Callable, Iterator
 from pathlib import Path
 
 import pytest
-from samples import one_in
 from waiting import HANG_S, let_pass, until_async
 
 from orrery.bench.ports import free_port
@@ -194,7 +193,7 @@ def _leaves_nothing(tested: LeakServer, kind: Callable[[LeakServer], Awaitable[N
     assert grown == {}
 
 
-@pytest.mark.parametrize("kind", one_in(3, KINDS), ids=lambda kind: kind.__name__)
+@pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.__name__)
 def test_a_thousand_connections_leak_nothing(
     tested: LeakServer, kind: Callable[[LeakServer], Awaitable[None]]
 ) -> None:

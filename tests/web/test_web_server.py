@@ -343,7 +343,7 @@ def test_a_new_run_starts_with_a_new_cluster(server: LiveServer) -> None:
     assert server.get("/api/object?resource=configmaps&namespace=default&name=told")[0] == 404
 
 
-@pytest.mark.long
+@pytest.mark.integration
 def test_a_port_in_use_and_an_invalid_file_give_one_sentence_each(server: LiveServer) -> None:
     for arguments, sentence in (
         (("serve", "--port", str(server.port)), "is in use"),
