@@ -40,7 +40,7 @@ def install_wheel(venv):
 def test_a_class_works_under_wine_and_continues_on_linux(tmp_path, monkeypatch):
     for name in ("system", "support"):  # without backend/, so that only the wheel can be imported
         shutil.copytree(ROOT / "tests" / name, tmp_path / "tests" / name)
-    for name in ("tests/conftest.py", "tests/promises.toml", "pyproject.toml"):
+    for name in ("tests/conftest.py", "tests/promises.toml", "tests/weekly.toml", "pyproject.toml"):
         shutil.copy(ROOT / name, tmp_path / name)
     python = install_wheel(tmp_path / "가상 환경")
     try:
