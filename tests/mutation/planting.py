@@ -66,13 +66,16 @@ def _limit_memory() -> None:
 
 
 def loaded_functions() -> dict[tuple[str, int], FunctionType]:
-    """The named functions and methods of all imported modules, by file and first line."""
+    """The named functions and methods of all imported modules, by file and first line.
+
+    Python makes a function of the annotations too, which begins on the same line.
+    """
     gc.unfreeze()
     functions = (each for each in gc.get_objects() if type(each) is FunctionType)
     return {
         (each.__code__.co_filename, each.__code__.co_firstlineno): each
         for each in functions
-        if "<" not in each.__code__.co_qualname
+        if "<" not in each.__code__.co_qualname and each.__code__.co_name != "__annotate__"
     }
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from apart import apart
-from planting import in_a_fork, limit_cpu, replace_code, replace_module
+from planting import in_a_fork, limit_cpu, loaded_functions, replace_code, replace_module
 from random_mutants import draw
 
 SOURCE = """\
@@ -34,6 +34,17 @@ def test_each_place_outside_of_annotations_gets_one_change_from_the_seed(tmp_pat
     assert (constant.definition, comparison.definition) == ("LIMIT", "small")
     assert sample(tmp_path) == [constant, comparison]
     assert len({sample(tmp_path, seed)[1].after for seed in range(6)}) > 1
+
+
+def test_annotations_are_not_taken_for_the_function_that_begins_on_the_same_line() -> None:
+    def work(report) -> None:
+        names = {}
+        exec(compile("def typed(number: int): pass", "typed.py", "exec"), names)
+        report(loaded_functions()["typed.py", 1] is names["typed"])
+        names["annotations"] = names.pop("typed").__annotate__
+        report(("typed.py", 1) in loaded_functions())
+
+    assert in_a_fork(work) == ([True, False], False)
 
 
 def test_both_ways_of_planting_change_only_the_fork(tmp_path: Path) -> None:
