@@ -11,7 +11,12 @@ export default defineConfig({
       {
         extends: true,
         resolve: { conditions: ['browser'] },
-        test: { name: 'mounted', environment: 'happy-dom', environmentOptions: { happyDOM: { width: 1920, height: 1080 } }, include: ['tests/*.test.ts'] },
+        test: {
+          name: 'mounted',
+          environment: 'happy-dom',
+          environmentOptions: { happyDOM: { width: 1920, height: 1080 } },
+          include: ['tests/*.test.ts'],
+        },
       },
     ],
   },
