@@ -21,6 +21,14 @@ from orrery.bench.ports import free_port
 
 WIDTH, HEIGHT = 1280, 800
 ENTER, END = "\ue007", "\ue010"
+BOX_AT_REST = """(element) => {
+  if (!element) return null;
+  const box = element.getBoundingClientRect();
+  const running = document.getAnimations().filter((each) => each.playState === 'running');
+  const moves = running.some((each) => each.effect.target.contains(element));
+  const onTop = element.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+  return onTop && !moves ? box.toJSON() : null;
+}"""
 
 
 class Window(NamedTuple):
@@ -35,7 +43,8 @@ class Window(NamedTuple):
         return until(lambda: self.read(expression), lambda: f"{expression}: {self.read('document.body.innerText')}")
 
     def click(self, selector: str) -> None:
-        box = self.wait(f"document.querySelector({json.dumps(selector)})?.getBoundingClientRect().toJSON()")
+        """Clicks the middle of an element, once it has come to rest and nothing covers it."""
+        box = self.wait(f"({BOX_AT_REST})(document.querySelector({json.dumps(selector)}))")
         x, y = round(box["x"] + box["width"] / 2), round(box["y"] + box["height"] / 2)
         move = {"type": "pointerMove", "x": x, "y": y}
         presses = [{"type": kind, "button": 0} for kind in ("pointerDown", "pointerUp")]
