@@ -51,8 +51,8 @@ def test_the_readmes_figures_are_those_of_the_benchmarks():
 @pytest.fixture
 def run_tests(pytester, monkeypatch):
     def run(text, *arguments, name="tests/test_some.py", weekly=()):
-        for function, kept in dict(weekly).items():
-            monkeypatch.setitem(WEEKLY, f"{name}::{function}", kept)
+        for function, cases in dict(weekly).items():
+            monkeypatch.setitem(WEEKLY, f"{name}::{function}", cases)
         (pytester.path / name).parent.mkdir(parents=True, exist_ok=True)
         (pytester.path / name).write_text(f"import pytest\n{text}")
         pytester.makeini("[pytest]\nmarkers =\n weekly\n integration\n needs\n")
@@ -65,9 +65,10 @@ def run_tests(pytester, monkeypatch):
 def test_a_promised_test_keeps_at_least_one_case_in_ci(run_tests):
     name, _, function = min(PROMISED).partition("::")
     text = CASES.replace("test_a", function)
-    result = run_tests(text, "--import-mode=importlib", name=name, weekly={function: []})
-    assert result.ret == pytest.ExitCode.INTERRUPTED and "cannot be weekly" in result.stdout.str()
-    result = run_tests(text, "--import-mode=importlib", "-m", "not weekly", name=name, weekly={function: ["y"]})
+    for cases in ("all", ["x", "y", "z"]):
+        result = run_tests(text, "--import-mode=importlib", name=name, weekly={function: cases})
+        assert result.ret == pytest.ExitCode.INTERRUPTED and "cannot be weekly" in result.stdout.str()
+    result = run_tests(text, "--import-mode=importlib", "-m", "not weekly", name=name, weekly={function: ["x", "z"]})
     result.assert_outcomes(passed=1, deselected=2)
 
 
@@ -75,7 +76,7 @@ def test_a_promised_test_keeps_at_least_one_case_in_ci(run_tests):
     ("text", "weekly", "said"),
     [
         (CASES, {"test_a": ["w"]}, "names tests/test_some.py::test_a[w], which does not exist"),
-        ("def test_a(): pass", {"test_a": []}, "mark it as `integration`"),
+        ("def test_a(): pass", {"test_a": "all"}, "mark it as `integration`"),
         (f"@pytest.mark.weekly\n{CASES}", {}, "name the test in tests/weekly.toml"),
     ],
 )
@@ -94,7 +95,7 @@ def test_the_first_tier_keeps_the_main_job_and_needs_no_program(run_tests):
 
 def test_a_test_that_is_named_runs_whatever_its_tier(run_tests, monkeypatch):
     monkeypatch.setenv("PYTEST_ADDOPTS", "-m 'not integration'")
-    unnamed = run_tests(CASES, weekly={"test_a": ["x"]})
+    unnamed = run_tests(CASES, weekly={"test_a": ["y", "z"]})
     unnamed.assert_outcomes(deselected=3)
     assert "leaves out: 1 of `make test-integration`, 2 of `make test-weekly`." in unnamed.stdout.str()
     run_tests(CASES, "tests/test_some.py::test_a").assert_outcomes(passed=3)

@@ -16,8 +16,8 @@ def _read(name: str) -> dict[str, Any]:
 PROMISES = _read("promises.toml")
 PROMISED = {f"tests/{name}" for table in PROMISES.values() for names in table.values() for name in names}
 MAIN_JOB = {f"tests/{name}" for names in PROMISES["main-job"].values() for name in names}
-# The weekly tests, each with the ids of its cases that CI runs nevertheless.
-WEEKLY = {f"tests/{name}": kept for table in _read("weekly.toml").values() for name, kept in table.items()}
+# The weekly tests, each with "all" or the ids of its weekly cases.
+WEEKLY = {f"tests/{name}": cases for table in _read("weekly.toml").values() for name, cases in table.items()}
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -51,13 +51,17 @@ def _function_of(item: pytest.Item) -> str:
 
 
 def _mark_weekly(cases: Sequence[pytest.Item], collector: pytest.Collector) -> None:
-    """Mark all cases of one function, except for those that CI keeps."""
-    function = _function_of(cases[0])
-    kept = {f"{function}[{case}]" for case in WEEKLY[function]}
-    if unknown := kept - {each.nodeid for each in cases}:
+    """Mark the cases of one function that the list names."""
+    function, existing = _function_of(cases[0]), {each.nodeid for each in cases}
+    named = existing if WEEKLY[function] == "all" else {f"{function}[{case}]" for case in WEEKLY[function]}
+    if unknown := named - existing:
         raise collector.CollectError(f"tests/weekly.toml names {min(unknown)}, which does not exist")
+    if named & PROMISED or (function in PROMISED and named == existing):
+        raise collector.CollectError(
+            f"{function} tests a promise (tests/promises.toml), so it cannot be weekly: make it faster"
+        )
     for each in cases:
-        if each.nodeid not in kept:
+        if each.nodeid in named:
             each.add_marker("weekly")
 
 
@@ -66,8 +70,6 @@ def _mistake_in_marks(item: pytest.Item) -> str:
     is_integration, is_weekly = (item.get_closest_marker(name) is not None for name in ("integration", "weekly"))
     if is_weekly and function not in WEEKLY:
         return f"{item.nodeid} has the mark `weekly`: remove it, and name the test in tests/weekly.toml"
-    if is_weekly and (item.nodeid in PROMISED or (function in PROMISED and not WEEKLY[function])):
-        return f"{item.nodeid} tests a promise (tests/promises.toml), so it cannot be weekly: make it faster"
     if is_weekly and not is_integration:
         return f"{item.nodeid} is in tests/weekly.toml, so `make test` must not run it: mark it as `integration`"
     if {item.nodeid, function} & MAIN_JOB and is_integration:
