@@ -16,6 +16,7 @@ from hypothesis.internal.conjecture import providers
 sys.path.insert(0, str(Path(__file__).parent / "support"))
 
 import apart
+import awaited_korean
 import forked_orrery
 import late_digests
 import programs
@@ -50,7 +51,7 @@ if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:
 
 
 def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
-    for plugin in (apart, late_digests, selection, summary):
+    for plugin in (apart, awaited_korean, late_digests, selection, summary):
         pluginmanager.register(plugin)
 
 

@@ -13,6 +13,7 @@ from browser_stage import Stage
 from request_examples import SLOW, examples_of
 from saved_files import opened, save
 
+from orrery.cli.application import run as orrery
 from orrery.server.web.routes import CHANGE, CLOCK, READ, ROUTES
 
 pytestmark = pytest.mark.integration
@@ -74,6 +75,16 @@ def test_a_site_answers_the_routes_of_a_run_as_a_server_does(live_server, site):
     expected = {key: answers(key, on_server) for key in ROUTES_OF_A_RUN}
     assert [key for key, found in expected.items() if not any(status == 200 for status, _ in found)] == []
     assert {key: answers(key, on_site) for key in ROUTES_OF_A_RUN} == expected
+
+
+def test_a_run_from_a_site_has_the_same_digest_in_cpython(site, tmp_path, capsys):
+    client = with_shop(site).http
+    client.post("/api/fault", json={"fault": "crash-host", "host": "worker-1"}).raise_for_status()
+    site.advance(10)
+    saved = client.get("/api/run/file", params={"secrets": "include"})
+    (tmp_path / "run.json").write_bytes(saved.content)
+    assert orrery(["replay", str(tmp_path / "run.json")]) == 0
+    assert saved.json()["digest"] in capsys.readouterr().out
 
 
 @pytest.mark.parametrize("backend", ["live_server", "site", "file"])

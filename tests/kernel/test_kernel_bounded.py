@@ -1,5 +1,10 @@
 """The mapping that forgets its oldest entries."""
 
+import copy
+import pickle
+
+import pytest
+
 from orrery.kernel.bounded import BoundedDict
 
 
@@ -31,3 +36,12 @@ def test_a_renewed_entry_is_the_newest():
     known.renew("a", "new")
     known.renew("d", "D")
     assert list(known.items()) == [("c", "C"), ("a", "new"), ("d", "D")]
+
+
+@pytest.mark.parametrize("copied", [BoundedDict.copy, copy.deepcopy, lambda each: pickle.loads(pickle.dumps(each))])
+def test_a_copy_has_the_entries_and_the_limit(copied):
+    original = BoundedDict[str, int](2)
+    original.update(a=1, b=2)
+    other = copied(original)
+    other["c"] = 3
+    assert (list(original), list(other)) == (["a", "b"], ["b", "c"])

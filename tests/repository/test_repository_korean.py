@@ -3,6 +3,7 @@
 import re
 from functools import cache
 
+import awaited_korean
 import click
 import pytest
 import translations
@@ -120,6 +121,11 @@ def test_a_sentence_without_korean_is_shown_in_english() -> None:
     assert words.en == words.ko == "2 GPUs are free"
 
 
+def test_tests_see_a_stand_in_for_korean_that_is_awaited(monkeypatch) -> None:
+    monkeypatch.setattr(awaited_korean, "awaited", lambda: {"{count} GPUs are free"})
+    assert in_korean(localized("{count} GPUs are free", count=2)) == "미번역 2 GPUs are free"
+
+
 def test_a_lecturers_text_is_not_looked_up_in_the_catalogue() -> None:
     assert in_korean(LocalizedText.of("link cut", "{끊김}")) == "{끊김}"
     assert in_korean(LocalizedText.of("link cut", "")) == "link cut"
@@ -170,6 +176,33 @@ def test_an_update_keeps_the_korean_of_a_reworded_sentence_as_a_draft(catalogue)
     draft = translations.read(catalogue).get("the node is not responding now")
     assert (draft.string, draft.fuzzy) == ("노드가 응답하지 않음", True)
     assert [kind for kind, _, _ in problems_of(catalogue)] == ["missing", "missing", "mismatched"]
+
+
+def test_a_new_sentence_gets_no_draft_from_a_similar_one_that_is_still_in_use(catalogue) -> None:
+    (catalogue.parent / "module.py").write_text(SOURCE + 'localized("{pod} is not ready")')
+    translations.update(translations.extract(catalogue.parent), catalogue)
+    new = translations.read(catalogue).get("{pod} is not ready")
+    assert (new.string, new.fuzzy) == ("", False)
+
+
+@pytest.mark.parametrize("placeholder", ["{pod:q}", "{pod!r}", "{pod", "{}"])
+def test_a_placeholder_in_another_form_is_mismatched(catalogue, placeholder) -> None:
+    catalogue.write_text(catalogue.read_text("utf-8").replace("{pod} 준비됨", f"{placeholder} 준비됨"), "utf-8")
+    assert ("mismatched", None, "{pod} is ready") in problems_of(catalogue)
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        'from orrery import kernel\nkernel.localized("a Pod")',
+        'from orrery.kernel import localized as text\ntext("a Pod")',
+        'from .localization import localized\nlocalized("a Pod")',
+        'from .scene import say\nsay("a Pod")',
+    ],
+)
+def test_a_sentence_is_found_however_its_marker_is_imported(tmp_path, source) -> None:
+    (tmp_path / "module.py").write_text(source)
+    assert [each.id for each in translations.extract(tmp_path) if each.id] == ["a Pod"]
 
 
 @pytest.mark.parametrize(("kind", "exit_codes"), [("missing", [0, 1]), ("unused", [1, 1]), ("mismatched", [1, 1])])

@@ -21,7 +21,7 @@ from babel.messages.pofile import PoFileError, read_po, write_po
 PACKAGE = Path(__file__).resolve().parents[2] / "backend" / "orrery"
 CATALOGUE = PACKAGE / "translations" / "ko.po"
 MARKERS = {"localized": 1, "localized_as": 2, "say": 1}  # how many of the first arguments identify the sentence
-MODULES_OF_MARKERS = ("orrery.kernel", "orrery.teaching.scenes.scene")
+MODULE_OF_SAY = "scene"  # other things are called `say` too
 
 
 class Problem(NamedTuple):
@@ -47,26 +47,38 @@ def _sentences_in(source: str, place: str) -> Iterator[list[str]]:
     if not any(name in source for name in MARKERS):
         return
     tree = ast.parse(source)
-    imported = {
-        alias.name
-        for node in ast.walk(tree)
-        if isinstance(node, ast.ImportFrom) and (node.module or "").startswith(MODULES_OF_MARKERS)
-        for alias in node.names
-        if alias.name in MARKERS
-    }
     users = [node for node in tree.body if not (isinstance(node, ast.FunctionDef) and node.name in MARKERS)]
-    calls = [
-        node
-        for user in users
-        for node in ast.walk(user)
-        if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in imported
-    ]
+    calls = [node for user in users for node in ast.walk(user) if isinstance(node, ast.Call)]
+    imported = _imported_markers(tree)
     for call in sorted(calls, key=lambda each: (each.lineno, each.col_offset)):
-        count = MARKERS[call.func.id]
-        texts = [each.value for each in call.args[:count] if isinstance(each, ast.Constant) and each.value]
-        if len(texts) != count:
-            raise click.ClickException(f"{place}:{call.lineno}: give {call.func.id}() its text as a string literal.")
-        yield texts
+        if marker := _marker_called(call.func, imported):
+            count = MARKERS[marker]
+            texts = [each.value for each in call.args[:count] if isinstance(each, ast.Constant) and each.value]
+            if len(texts) != count:
+                raise click.ClickException(f"{place}:{call.lineno}: give {marker}() its text as a string literal.")
+            yield texts
+
+
+def _imported_markers(tree: ast.Module) -> dict[str, str]:
+    """Return the markers that a module imports, by the names that they have there."""
+    return {
+        alias.asname or alias.name: alias.name
+        for node in ast.walk(tree)
+        if isinstance(node, ast.ImportFrom)
+        for alias in node.names
+        if _is_marker(alias.name, node.module or "")
+    }
+
+
+def _marker_called(function: ast.expr, imported: dict[str, str]) -> str | None:
+    if isinstance(function, ast.Attribute):
+        is_marker = function.attr in MARKERS and _is_marker(function.attr, ast.unparse(function.value))
+        return function.attr if is_marker else None
+    return imported.get(function.id) if isinstance(function, ast.Name) else None
+
+
+def _is_marker(name: str, module: str) -> bool:
+    return name in MARKERS and (name != "say" or module.rpartition(".")[2] == MODULE_OF_SAY)
 
 
 def read(path: Path = CATALOGUE) -> Catalog:
@@ -95,10 +107,10 @@ def _has_same_placeholders(message: Message) -> bool:
     return _placeholders(message.string) == _placeholders(message.id)
 
 
-def _placeholders(form: str) -> set[str] | None:
-    """Return the names in braces, or None if the braces do not match."""
+def _placeholders(form: str) -> set[tuple[str | None, ...]] | None:
+    """Return each name in braces with its format and conversion, or None if the braces do not match."""
     try:
-        return {name for _, name, _, _ in string.Formatter().parse(form) if name is not None}
+        return {(name, *how) for _, name, *how in string.Formatter().parse(form) if name is not None}
     except ValueError:
         return None
 
@@ -106,8 +118,11 @@ def _placeholders(form: str) -> set[str] | None:
 def update(template: Catalog, path: Path = CATALOGUE) -> None:
     """Rewrite the catalogue in the order of the code. A reworded sentence keeps its old Korean as a fuzzy entry."""
     catalogue = read(path)
+    in_use = {each.string for each in translated(catalogue) if template.get(each.id, each.context)}
     catalogue.update(template, update_creation_date=False)
     for message in catalogue:
+        if message.previous_id and message.fuzzy and message.string in in_use:  # a new sentence that only looks similar
+            message.string, message.flags = "", set()
         message.flags &= {"fuzzy"}  # Babel takes "50 % of" for a placeholder
     with path.open("wb") as file:
         write_po(file, catalogue, width=0, ignore_obsolete=True, include_lineno=False)

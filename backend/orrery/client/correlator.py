@@ -31,7 +31,7 @@ class _Similar:
     """The messages of one reason about one object, and the time of the last."""
 
     last_ns: int
-    messages: dict[str, None] = field(default_factory=dict)
+    messages: BoundedDict[str, None] = field(default_factory=lambda: BoundedDict(MAX_SIMILAR - 1))
 
 
 @dataclass(slots=True)
@@ -73,11 +73,10 @@ class Correlator:
         if similar is None or now_ns - similar.last_ns > SIMILAR_WITHIN_NS:
             similar = _Similar(now_ns)
         similar.last_ns = now_ns
-        similar.messages[event["message"]] = None
+        are_too_many = bool(similar.messages.put(event["message"], None))
         self._similar.renew(about, similar)
-        if len(similar.messages) < MAX_SIMILAR:
+        if not are_too_many:
             return event, (*about, str(dig(event, "involvedObject", "fieldPath", default="")), event["message"])
-        del similar.messages[next(iter(similar.messages))]
         metadata = {key: value for key, value in event["metadata"].items() if key != "annotations"}
         return {**event, "metadata": metadata, "message": COMBINED + event["message"]}, about
 

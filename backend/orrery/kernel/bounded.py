@@ -1,6 +1,8 @@
 """A mapping with a limit, for whatever would otherwise grow as long as a run lasts."""
 
 from collections import OrderedDict
+from copy import copy
+from typing import Self
 
 
 class BoundedDict[K, V](OrderedDict[K, V]):
@@ -9,6 +11,12 @@ class BoundedDict[K, V](OrderedDict[K, V]):
     def __init__(self, most: int) -> None:
         super().__init__()
         self.most = most
+
+    def __reduce__(self) -> tuple[object, ...]:
+        return type(self), (self.most,), None, None, iter(self.items())
+
+    def copy(self) -> Self:
+        return copy(self)
 
     def __setitem__(self, key: K, value: V) -> None:
         self.put(key, value)

@@ -60,7 +60,7 @@ class Hops:
         self._controller_behind = controller_behind
         self._kernel = kernel
         self.added: list[Hop] = []
-        self._hops: dict[_Key, Hop] = {}
+        self._hops = BoundedDict[_Key, Hop](HOPS_KEPT)
         self._calls = BoundedDict[int, tuple[int, Hop]](CALLS_KEPT)  # unanswered calls: their last message and hop
         self._begun_anew = 0  # a flow
         self._removing: dict[int, None] = {}  # the latest flows in which kubectl has deleted or evicted
@@ -190,21 +190,21 @@ class Hops:
         self.added.append(hop)
         before = self._hops.pop(hop.key, None)
         self._show(hop if before is None else replace(hop, event=before.event, count=before.count + 1))
-        if len(self._hops) > HOPS_KEPT:
-            self._remove(next(iter(self._hops)))
         return hop
 
     def _show(self, hop: Hop) -> None:
-        self._hops[hop.key] = hop
+        displaced = self._hops.put(hop.key, hop)
         key, record_id = hop.key, _id(hop.key)
         self._store.touch(hop.last_ns, record_id, lambda: HopRecord(
             id=record_id, flow=key.flow, source=key.source, target=key.target, protocol=hop.protocol,
             label=localize(key.label), count=hop.count, failed=hop.failed, last_ns=hop.last_ns, event=hop.event,
             controller=localize(self._controller_behind(hop.request) if hop.request else ""),
         ))
+        for oldest, _ in displaced:
+            self._remove(oldest)
 
     def _remove(self, key: _Key) -> None:
-        del self._hops[key]
+        self._hops.pop(key, None)
         self._store.touch(self._kernel.now_ns, _id(key), lambda: None)
 
 

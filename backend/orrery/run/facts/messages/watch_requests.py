@@ -1,8 +1,7 @@
 """The requests that opened the watches: the cause of a watch event may be a request from long before."""
 
-from collections import OrderedDict
-
 from orrery.kernel import MessageSent
+from orrery.kernel.bounded import BoundedDict
 from orrery.kernel.packed_list import pack, unpack
 from orrery.run.facts.handlers import Handlers
 
@@ -14,8 +13,8 @@ class WatchRequests:
     """The messages that opened each watch, one for each hop, by call."""
 
     def __init__(self) -> None:
-        self._recent: OrderedDict[int, list[MessageSent]] = OrderedDict()
-        self._older: OrderedDict[int, bytes | list[MessageSent]] = OrderedDict()
+        self._recent = BoundedDict[int, list[MessageSent]](UNPACKED)
+        self._older = BoundedDict[int, bytes | list[MessageSent]](KEPT - UNPACKED)
 
     def handlers(self) -> Handlers:
         return {MessageSent: self._sent}
@@ -27,10 +26,7 @@ class WatchRequests:
     def _sent(self, event: MessageSent) -> None:
         if event.part != "stream" or event.protocol != "api":
             return
-        self._recent[event.call] = [*self.opened(event.call), event]
+        displaced = self._recent.put(event.call, [*self.opened(event.call), event])
         self._older.pop(event.call, None)
-        if len(self._recent) > UNPACKED:
-            call, messages = self._recent.popitem(last=False)
+        for call, messages in displaced:
             self._older[call] = pack(messages)
-            if len(self._older) > KEPT - UNPACKED:
-                self._older.popitem(last=False)
