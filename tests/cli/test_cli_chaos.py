@@ -72,8 +72,21 @@ def test_the_link_of_a_failure_opens_a_run_that_shows_the_bug(
 @pytest.mark.parametrize("jobs", ["1", "2"])
 def test_a_search_ends_when_its_time_is_up(capsys: pytest.CaptureFixture[str], jobs: str) -> None:
     assert run(["chaos", "--minutes", "0.00001", "--jobs", jobs]) == 0
-    assert re.match(r"raft: [1-9] seeds, 3 members: ", capsys.readouterr().out)
+    assert re.match(r"raft: [1-9] seeds?, 3 members: ", capsys.readouterr().out)
 
 
 def test_an_unknown_profile_is_named_in_the_error() -> None:
     assert run(["chaos", "--profile", "paxos"]) == 2
+
+
+@pytest.mark.parametrize(
+    ("options", "said"),
+    [
+        ("--minutes 5m", "'5m' is not a valid number of minutes"),
+        ("--minutes nan", "'nan' is not a valid number of minutes"),
+        ("--mutants --profile content", "--profile cannot be used together with --mutants"),
+    ],
+)
+def test_an_option_that_cannot_be_followed_is_refused(capsys, options, said):
+    assert run(["chaos", *options.split()]) == 2
+    assert said in capsys.readouterr().err

@@ -11,10 +11,14 @@ from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.encoding.text import NotText, decoded
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n  - {name: web, image: nginx}\n"
-KOREAN = ["학번,이름\n0071,김하나\n", "title: 웹\n", "title: 똠얌꿍 가게\n", f"{POD * 12}# 수업\n{POD * 90}"]
+KOREAN = [
+    "학번,이름\n0071,김하나\n", "title: 웹\n", "title: 똠얌꿍 가게\n", f"{POD * 12}# 수업\n{POD * 90}",
+    "title: Pod를 3개\n", "title: Secret과 ConfigMap\n",
+]
 WESTERN = [
     "id;name\n1001;Ana Conceição\n1002;Tom Smith\n", "1;Sean O’Neil\n2;Ángel Ruiz\n", f"{POD * 12}# don’t\n{POD * 90}",
     "".join(f"{number};{'Ana Conceição' if number == 170 else 'Tom Smith'}\n" for number in range(500)),
+    f"{POD}# INFORMAÇÕES\n",
 ]
 
 

@@ -7,9 +7,11 @@ from typing import Any
 import pytest
 from scheduler_objects import a_container, a_pod, node, taint
 
+from orrery.kernel import in_korean
 from orrery.scheduler import Decision, SchedulerConfig, explain, explain_all
 from orrery.scheduler.explainer.cluster import LocatedObject, read_cluster
 from orrery.scheduler.framework import MAX_NODE_SCORE
+from orrery.scheduler.remedies.kinds import text_of
 
 Object = dict[str, Any]
 GPU = "nvidia.com/gpu"
@@ -347,6 +349,11 @@ def test_no_fix_deletes_pods_of_a_daemon_set_or_of_the_same_workload() -> None:
     for owner in (("ReplicaSet", "web"), ("DaemonSet", "agent")):
         kinds = lets_in([node("a", "4"), owned(there, *owner)], owned(a_pod(cpu="3"), "ReplicaSet", "web"))
         assert kinds == ["ask-less", "add-node"]
+
+
+def test_the_fix_for_a_pod_without_requests_is_all_korean() -> None:
+    fix = explain([], a_pod()).fixes[0]
+    assert "Pod 하나만큼" in in_korean(text_of(fix.changes[0], fix.at))
 
 
 def test_no_fix_lowers_requests_to_a_small_fraction() -> None:

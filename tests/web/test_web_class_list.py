@@ -14,6 +14,8 @@ TABLES = {
     "name first": "김하나,0071\nBo O'Neil,0072\n",
     "semicolons": "Name;Student ID;Grade\n김하나;0071;1,5\nBo O'Neil;0072;2,0\n",
     "tabs": "학번\t성명\r0071\t김하나\r0072\tBo O'Neil\r",
+    "vertical bars": "학번|이름\n0071|김하나\n0072|Bo O'Neil\n",
+    "tabs after commas": "학번,\t이름\n0071,\t김하나\n0072,\tBo O'Neil\n",
     "named separator": "sep=|\nid|name\n0071|김하나\n0072|Bo O'Neil\n",
     "quoted": '"id","name","note"\n"0071","김하나","a, ""b"";\nc"\n" 0072 ", "Bo  O\'Neil",""\n',
     "protected ids": "id,name\n'0071,김하나\n\"=\"\"0072\"\"\",Bo O'Neil\n",

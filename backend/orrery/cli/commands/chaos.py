@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 import click
+from click.core import ParameterSource
 
 from orrery.chaos.outcome import MinimalFailure, SeedOutcome
 from orrery.chaos.profiles import PROFILES, WITHOUT_MEMBERS, profile_named
@@ -21,6 +22,8 @@ if TYPE_CHECKING:
 USUAL_SEEDS, MOST_SEEDS = 200, 10_000_000
 MAX_SHOWN = 5  # failures that are reduced and shown
 REPLAYABLE = ("raft", "etcd")  # profiles whose failures the page can play
+MINUTES = click.FloatRange(0, 7 * 24 * 60, min_open=True)
+MINUTES.name = "number of minutes"  # errors would say "not a valid float range"
 
 FAILED = 1
 INTERRUPTED = 130
@@ -31,7 +34,7 @@ INTERRUPTED = 130
               help="What to test.")
 @click.option("--seeds", type=click.IntRange(1, MOST_SEEDS),
               help=f"The number of runs. Default: {USUAL_SEEDS}, or as many as fit into --minutes.")
-@click.option("--minutes", type=click.FloatRange(0, 7 * 24 * 60, min_open=True),
+@click.option("--minutes", type=MINUTES, metavar="N",
               help="Start no further runs after this much real time.")
 @click.option("--first", type=SEED, metavar="N", default=0, show_default=True, help="The first seed.")
 @click.option("--members", type=click.IntRange(1, 7), default=3, show_default=True,
@@ -76,12 +79,16 @@ def command(
     code is 1. Ctrl-C stops with a summary. The same seed gives the same run on any machine.
 
     --mutants checks the tests themselves: each planted bug must be found, by a schedule written for it or by random
-    runs (at most --seeds), and the same number of runs without bugs must pass.
+    runs (at most 2,000, or --seeds if that is more), and --seeds runs without bugs must pass.
     """
     if ray and (jobs or mutants or sizes):
         raise click.UsageError("--ray cannot be used together with --jobs, --mutants or --sizes.")
     if minutes and (mutants or sizes):
         raise click.UsageError("--minutes cannot be used together with --mutants or --sizes.")
+    if minutes and math.isnan(minutes):
+        raise click.BadParameter("'nan' is not a valid number of minutes.", param_hint="'--minutes'")
+    if (mutants or sizes) and click.get_current_context().get_parameter_source("profile") != ParameterSource.DEFAULT:
+        raise click.UsageError("--profile cannot be used together with --mutants or --sizes, which choose their own.")
     seeds = seeds or (MOST_SEEDS if minutes else USUAL_SEEDS)
     if sizes:
         return _sizes()
@@ -147,15 +154,25 @@ def _of_planned(run: campaign.Campaign) -> str:
 def summary(run: campaign.Campaign) -> list[str]:
     tally = run.tally
     of = f"{_of_planned(run)} (interrupted)" if run.interrupted else ""
-    speed = f"{tally.seeds / run.wall_s:,.1f} a second" if run.wall_s else ""
+    speed = f"{_rate(tally.seeds, run.wall_s)} a second" if run.wall_s else ""
     if run.cpu_s:
-        speed += f", {tally.seeds / run.cpu_s:,.1f} per second per core"
+        speed += f", {_rate(tally.seeds, run.cpu_s)} per second per core"
     members = "" if run.profile in WITHOUT_MEMBERS else f", {run.members} members"
-    lines = [f"{run.profile}: {tally.seeds:,} seeds{of}{members}: {speed}"]
+    lines = [f"{run.profile}: {_seeds(tally.seeds)}{of}{members}: {speed}"]
     lines += ["what happened      " + _counts(tally.facts), "faults injected    " + _counts(tally.injected)]
     if tally.unknown:
         lines.append(f"not checked        {tally.unknown:,} histories: checking them would take too long")
-    return [*lines, f"violations         {len(tally.failures):,} seeds"]
+    return [*lines, f"violations         {_seeds(len(tally.failures))}"]
+
+
+def _seeds(count: int) -> str:
+    return "1 seed" if count == 1 else f"{count:,} seeds"
+
+
+def _rate(seeds: int, seconds: float) -> str:
+    """Returns the seeds per second, with two significant digits if a seed takes longer than a second."""
+    rate = seeds / seconds
+    return f"{rate:,.1f}" if rate >= 1 else f"{rate:.2g}"
 
 
 def shown(profile: str, members: int, outcome: SeedOutcome) -> list[str]:

@@ -6,6 +6,7 @@ import errno
 import json
 import math
 import os
+import re
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -18,6 +19,7 @@ MAX_BYTES = 64 << 20
 ENCODINGS = ["utf_8", "utf_16", "utf_32", "euc_kr", "cp1252", "cp949", "utf_16_le", "utf_16_be"]
 MOST_CHAOS = 0.5  # the library's measure of garbled text; at its default of 0.2, it refuses some Korean lessons
 SAMPLE_BYTES = 8192  # five samples of this size are judged
+HANGUL = re.compile(r"[\uac00-\ud7a3](?![A-Za-z])")  # but not in the middle of a Western word
 
 
 class NotText(ValueError):
@@ -54,9 +56,11 @@ def decoded(data: bytes) -> str:
 
 
 def _rank(reading: CharsetMatch) -> tuple[float, int]:
-    """Orders the readings of a file. Valid UTF-8 and a byte-order mark are trusted, however odd the text looks."""
+    """Orders the readings of a file. A byte-order mark, valid UTF-8 and common Hangul rarely arise by accident, so
+    they are trusted, however odd the text looks: the library takes a Korean particle on an English word for chaos."""
     encodings = reading.could_be_from_charset
-    is_trusted = reading.bom or ("utf_8" in encodings and b"\0" not in reading.raw)
+    is_unlikely_by_accident = "utf_8" in encodings or ("euc_kr" in encodings and HANGUL.search(str(reading)))
+    is_trusted = reading.bom or (is_unlikely_by_accident and b"\0" not in reading.raw)
     return 0 if is_trusted else reading.chaos, min(map(ENCODINGS.index, encodings))
 
 

@@ -12,6 +12,7 @@ from contextlib import ExitStack
 from dataclasses import replace
 from itertools import islice, product
 
+from orrery.kernel import localized
 from orrery.machinery.objects import Document, drop, put
 from orrery.scheduler.causes import PendingCause
 from orrery.scheduler.causes.diagnosis import Diagnosis
@@ -229,7 +230,7 @@ def _with_a_new_node(cluster: OfflineCluster, pod: PodInfo, first: tuple[Remedy,
         return
     if belongs_to_its_node(pod.object) or any(is_offered_nowhere(cluster, each) for each in pod.requests):
         return
-    asked = ", ".join(f"{amount} {resource}" for resource, amount in requests_of(pod)) or "a Pod"
+    asked = ", ".join(f"{amount} {resource}" for resource, amount in requests_of(pod)) or localized("a Pod")
     name = NEW_NODE
     taken = [node.name for node in cluster.snapshot().nodes]
     while name in taken:

@@ -15,7 +15,7 @@ export const check = {
   'check.onlyPresenter': 'In a class, only the presenter can check files. On your own machine, use orrery check.',
   'check.noFiles': 'The folder has no files ending in .yaml, .yml or .json.',
   'check.tooLarge': 'This page accepts up to {files} files totalling {most} MiB. For larger inputs, use orrery check.',
-  'check.notText': '{name} is not a text file; unpack it, or leave it out.',
+  'check.notText': '{name} is not text in a known encoding; save it as UTF-8, unpack it, or leave it out.',
   'check.andMore': '{name} and {count} more',
   'check.noServer': 'The server is not responding; check that it is still running.',
   'check.ended': 'The check ended without a result. Try fewer files, or use orrery check.',

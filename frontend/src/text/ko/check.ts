@@ -15,7 +15,7 @@ export const check = {
   'check.onlyPresenter': '수업 중에는 발표자만 파일을 검사할 수 있습니다. 내 컴퓨터에서는 orrery check를 쓰세요.',
   'check.noFiles': '디렉터리에 .yaml, .yml, .json 파일이 없습니다.',
   'check.tooLarge': '페이지에서는 파일 {files}개, {most} MiB까지 검사합니다. 더 크면 orrery check를 쓰세요.',
-  'check.notText': '{name}(은/는) 텍스트 파일이 아닙니다. 압축을 풀거나 빼세요.',
+  'check.notText': '{name}(은/는) 읽을 수 있는 텍스트가 아닙니다. UTF-8로 저장하거나, 압축을 풀거나, 빼세요.',
   'check.andMore': '{name} 외 {count}개',
   'check.noServer': '서버가 응답하지 않습니다. 실행 중인지 확인하세요.',
   'check.ended': '검사가 결과 없이 끝났습니다. 파일을 줄이거나 orrery check를 쓰세요.',

@@ -64,7 +64,7 @@ def _separator(text: str) -> str:
         _, usual = max(((rows, width) for width, rows in widths.items()), default=(0, 0))
         return sum(rows for width, rows in widths.items() if width >= usual), usual  # a row may have a remark
 
-    return max("\t;,", key=lambda each: (evenness(each), each in text))
+    return max("\t;,|", key=lambda each: (evenness(each), each in text))
 
 
 def _split(text: str, separator: str) -> list[ListRow]:
@@ -86,6 +86,6 @@ def _split(text: str, separator: str) -> list[ListRow]:
 
 
 def _cleaned(cell: str) -> str:
-    text = " ".join(printable(cell).split())
+    text = " ".join(printable(cell).split()).rstrip(",;")  # a comma may be followed by a tab
     protected = _PROTECTED.fullmatch(text)
     return (protected[1] or protected[2]) if protected else text
