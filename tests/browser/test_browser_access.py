@@ -177,7 +177,8 @@ def test_a_student_who_opens_an_exercise_stays_there_while_the_lesson_moves_on(e
     presenter.send("start", id="raft")
     student.part("scene-say").wait_for()
     student.page.route(re.compile(r"/api/exercise(\?|$)"), lambda route: held.append(route))
-    student.page.evaluate("location.hash = '#/exercise/run-this-pod'")
+    # As if a step had opened its view before the browser reported the new address.
+    student.page.evaluate("location.hash = '#/exercise/run-this-pod'; history.replaceState(null, '', '#/raft')")
     student.wait("the exercise is requested", lambda: held)
     presenter.arrive(0)
     presenter.send("next")

@@ -14,6 +14,7 @@ pytestmark = pytest.mark.integration
 
 PHONE = {"width": 390, "height": 844}
 MOST_BYTES = 400_000
+VIEW = "**/api/access/view*"
 
 
 def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Path) -> None:
@@ -23,7 +24,9 @@ def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Pa
         projector = Stage(laptop.new_page(), server, False)
         page = projector.page
         page.goto(f"{server.address}/?lang=en#present={classroom.secret_of(server)}")
-        page.get_by_test_id("view-scenes").click()
+        with page.expect_response(lambda answer: '"/scenes"' in (answer.request.post_data or "")):
+            page.get_by_test_id("view-scenes").click()
+        page.route(VIEW, lambda route: route.abort())  # the phones will be told of a view from before the lesson
         page.get_by_test_id("teach-lecture").click()
         arrive(page, 0)
         with laptop.expect_page() as opened:
@@ -42,7 +45,8 @@ def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Pa
             expect(phone.get_by_test_id(f"option-{option}")).to_have_attribute("data-own", "true")
         loaded = phones[0].evaluate("() => performance.getEntries().map((e) => [e.name, e.transferSize ?? 0])")
         sizes = [size for name, size in loaded if ".woff" not in name and "/prepared/" not in name]
-        assert 100_000 < sum(sizes) < MOST_BYTES
+        assert 100_000 < sum(sizes) < MOST_BYTES, loaded
+        page.unroute(VIEW)
         assert Stage(phones[0], server, False).violations() == []
         expect(page.get_by_test_id("vote-count")).to_contain_text("2 votes")
         expect(desk.get_by_test_id("split-1-0")).to_have_text("1")

@@ -19,10 +19,14 @@ def test_explain_counts_as_a_hint_and_an_exam_closes_it(stage: Stage) -> None:
     stage.part("closed-view").wait_for(state="detached")
 
     go("exercises/exam")
-    stage.part("exam-begin").click()
+    stage.part("exam-begin").wait_for()
+    stage.page.keyboard.press("Control+k")
+    stage.part("finder").get_by_role("combobox").fill("Machines")
+    view = stage.part("finder").get_by_role("option", name="Machines")
+    stage.expect(view.count, "the view is offered before the exam")
+    stage.part("exam-begin").dispatch_event("click")  # the exam begins behind the open search
     try:
-        stage.part("exam-end").wait_for()
-        stage.page.keyboard.press("Control+k")
+        stage.expect(lambda: not view.count(), "the open search follows the exam")
         stage.part("finder").get_by_role("combobox").fill("Roll back")
         stage.expect(lambda: "Roll back a bad release" in stage.shown("finder"), "the exam's tasks are offered")
         for closed in ("Machines", "Make this Pod run"):
@@ -31,11 +35,13 @@ def test_explain_counts_as_a_hint_and_an_exam_closes_it(stage: Stage) -> None:
             offered = stage.part("finder").get_by_role("option", name=closed)
             stage.keeps(lambda offered=offered: not offered.count(), f"{closed} is not offered")
         stage.page.keyboard.press("Escape")
+        stage.part("finder").wait_for(state="detached")
         for place in ("explain", "course", "exercise/pending-pods"):
             go(place)
             stage.expect(lambda: "An exam is in progress" in stage.shown("closed-view"), place)
     finally:
         go("exercises/exam")
+        stage.page.reload()  # closes any dialog: an exam that went on would lock the server for all later tests
         stage.part("exam-end").click()
         stage.part("exam-end-yes").click()
     stage.part("exam-ended").wait_for()

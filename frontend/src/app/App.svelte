@@ -34,7 +34,7 @@
   import SiteNotice from './site/SiteNotice.svelte';
   import { eachFrame } from '../state/frames';
   import { currentBranch } from '../state/currentBranch.svelte';
-  import { route } from '../state/route.svelte';
+  import { restoreEntered, route } from '../state/route.svelte';
   import { backend, inClass, site } from '../backends/current';
   import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
@@ -93,6 +93,7 @@
 
   onMount(() => {
     void attempt(access.start());
+    addEventListener('hashchange', restoreEntered); // before all that read the address
     const stopHandIns = exercise.watchAddress();
     currentBranch.start();
     openLinked();
@@ -114,6 +115,7 @@
       store.disconnect();
       stopRoute();
       stopHandIns();
+      removeEventListener('hashchange', restoreEntered);
       removeEventListener('hashchange', openLinked);
       removeEventListener('hashchange', workAloneIfLinked);
       removeEventListener('vite:preloadError', tellMissingPart);

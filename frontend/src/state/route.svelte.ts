@@ -77,6 +77,12 @@ export function formatAddress({ view, part, choice, open }: Address): string {
   return `#/${view === 'overview' ? '' : view}${part ? `/${part}` : ''}${query}`;
 }
 
+/** The browser reports an entered address a moment later. If a lesson's step has replaced it meanwhile, this puts it back. */
+export function restoreEntered({ newURL }: HashChangeEvent): void {
+  const hash = newURL && new URL(newURL).hash;
+  if (hash && hash !== location.hash && history.state === null) history.replaceState(null, '', hash);
+}
+
 class RouteState {
   view = $state<ViewName>('overview');
   /** The picture of the cluster that was shown last. */

@@ -24,7 +24,9 @@ export function viewHere(): PresenterView {
 
 /** Shows the same as the presenter. */
 export function follow(wanted: PresenterView): void {
-  if (store.lesson?.is_live ? wanted.branch !== store.lesson.branch : wanted.step !== store.prepared) return; // one of the two pages is behind the lesson
+  const { lesson } = store;
+  const isInStep = lesson?.is_live ? wanted.branch === lesson.branch : wanted.step === store.prepared && !(lesson && !wanted.step);
+  if (!isInStep) return; // one of the two pages is behind the lesson, or both are
   if (store.branches.some((branch) => branch.id === wanted.branch && ['ready', 'stored'].includes(branch.state))) store.goTo(wanted.branch);
   if (viewHere().route !== wanted.route) route.set(parseAddress(`#${wanted.route}`), true);
   const story = store.recording.live.stories.get(wanted.story);

@@ -1,6 +1,6 @@
 <!-- The search of Ctrl-K. It is mounted each time it opens. -->
 <script lang="ts">
-  import { onMount, tick, untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { t } from '../../text/index.svelte';
@@ -14,7 +14,7 @@
   import { type Finding, ranked } from './ranking';
 
   const MOST = 40;
-  let all = $state.raw([...ofThePage(), ...ofTheMachines()]);
+  let all = $state.raw<Finding[]>([]);
   let search = $state('');
   let at = $state(0);
   let pending = $state(OF_THE_SERVER.length);
@@ -28,14 +28,25 @@
   /** What an exam or an exercise has locked is just not found. */
   const noteProblem = (sentence: string, isFailure: boolean) => isFailure && (problem = sentence);
 
-  onMount(() =>
+  /** Collects what can be opened now. Returns a function that drops the answers which are still to come. */
+  function collect(isInExam: boolean): () => void {
+    let isCurrent = true;
+    [all, pending] = [[...ofThePage(), ...ofTheMachines()], OF_THE_SERVER.length];
     OF_THE_SERVER.forEach(async (load) => {
       const more = await attempt(load(), noteProblem);
+      if (!isCurrent) return;
       // A static site cannot refuse its files, so what an exam closes is left out here too.
-      all = [...all, ...(more ?? []).filter(({ kind }) => !store.inExam || kind === 'exercise')];
+      all = [...all, ...(more ?? []).filter(({ kind }) => !isInExam || kind === 'exercise')];
       pending -= 1;
-    }),
-  );
+    });
+    return () => (isCurrent = false);
+  }
+
+  // An exam can begin or end while the search is open.
+  $effect.pre(() => {
+    const { inExam } = store;
+    return untrack(() => collect(inExam));
+  });
   $effect(() => {
     void search;
     untrack(() => {
