@@ -184,7 +184,7 @@ def test_a_student_who_opens_an_exercise_stays_there_while_the_lesson_moves_on(e
     presenter.send("next")
     presenter.arrive(1)
     held[0].continue_()
-    student.wait("the exercise is open", student.part("lab").count)
+    student.expect(student.part("lab").count, "the exercise is open")
     presenter.send("end")
 
 

@@ -26,7 +26,7 @@ def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Pa
         page.goto(f"{server.address}/?lang=en#present={classroom.secret_of(server)}")
         with page.expect_response(lambda answer: '"/scenes"' in (answer.request.post_data or "")):
             page.get_by_test_id("view-scenes").click()
-        page.route(VIEW, lambda route: route.abort())  # the phones will be told of a view from before the lesson
+        page.route(VIEW, lambda route: route.abort())  # so the server keeps the view from before the lesson
         page.get_by_test_id("teach-lecture").click()
         arrive(page, 0)
         with laptop.expect_page() as opened:

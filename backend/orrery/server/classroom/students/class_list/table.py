@@ -64,7 +64,9 @@ def _separator(text: str) -> str:
         _, usual = max(((rows, width) for width, rows in widths.items()), default=(0, 0))
         return sum(rows for width, rows in widths.items() if width >= usual), usual  # a row may have a remark
 
-    return max("\t;,|", key=lambda each: (evenness(each), each in text))
+    best = max("\t;,", key=lambda each: (evenness(each), each in text))
+    has_only_bars = evenness(best)[0] == 0 and evenness("|")[0] > 1  # bars also occur in titles and inside cells
+    return "|" if has_only_bars else best
 
 
 def _split(text: str, separator: str) -> list[ListRow]:
