@@ -22,34 +22,37 @@ task: Label cp-1.
 start: {cluster: small}
 goals: [{id: has, text: It has the label, check: "'done' in objects['nodes/cp-1'].metadata.labels"}]
 """
-CHOOSE_SERVER = "if (location.host) localStorage['orrery-class /'] ??= JSON.stringify({holder: 't', usesServer: true})"
 PROGRESS = {"format": "progress/1", "done": ["hanas-chapter"], "missed": []}
 STORED = "async () => JSON.stringify([{...localStorage}, {...sessionStorage}, await indexedDB.databases()])"
 
 
-@pytest.fixture(scope="module")
-def server(tmp_path_factory, bundle):
-    folder = tmp_path_factory.mktemp("class")
-    (folder / "label.yaml").write_text(EXERCISE)
-    live = classroom.start(folder, "--in-browser", "--lesson", str(folder / "label.yaml"))
+@pytest.fixture
+def server_options() -> list[str]:
+    return []
+
+
+@pytest.fixture
+def server(tmp_path, bundle, server_options):
+    (tmp_path / "label.yaml").write_text(EXERCISE)
+    live = classroom.start(tmp_path, *server_options, "--lesson", str(tmp_path / "label.yaml"))
     yield live
     live.close()
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def presenter(server):
     return Member(server, presents=True).http
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def codes(presenter) -> list[str]:
     listed = presenter.post("/api/class/list", content="id,name\n71,Hana\n72,Bo\n73,Chi\n").raise_for_status()
     return [each["code"] for each in listed.json()["students"]]
 
 
-def computer(chromium, server, script: str, code: str) -> Page:
+def computer(chromium, server, code: str, script: str = "") -> Page:
     context = chromium.new_context(locale="en-US", viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
-    context.add_init_script(script)  # signing out removes the choice, and a cluster in the browser is slow to start
+    context.add_init_script(script)
     page = context.new_page()
     page.goto(f"{server.address}/#/exercises")
     page.get_by_test_id("enter-code").click()
@@ -84,7 +87,7 @@ def new_code(presenter, student_id: str) -> str:
 
 
 def test_the_next_student_finds_nothing_in_any_tab(chromium, server, presenter, codes):
-    page = computer(chromium, server, CHOOSE_SERVER, codes[0])
+    page = computer(chromium, server, codes[0])
     page.evaluate("text => localStorage['orrery-course'] = text", json.dumps(PROGRESS))
     page.evaluate("localStorage['a-key-added-later'] = 'Hana'; localStorage['orrery-drawer'] = '0.42'")
     page.reload()
@@ -135,12 +138,13 @@ def test_the_next_student_finds_nothing_in_any_tab(chromium, server, presenter, 
         assert ("bos-command" in page.evaluate(STORED)) == is_kept
 
 
+@pytest.mark.parametrize("server_options", [["--in-browser"]], ids=["in-browser"])
 def test_work_in_the_browsers_cluster_is_sent_before_it_is_removed(chromium, server, presenter, codes):
     def is_passed() -> bool:
         rows = (row for each in presenter.get("/api/roster").json()["exercises"] for row in each["rows"])
         return any(row["name"] == "Chi" and (row["met"] or row["claimed"]) for row in rows)
 
-    page = computer(chromium, server, CHOOSE_BROWSER, codes[2])
+    page = computer(chromium, server, codes[2], CHOOSE_BROWSER)
     type_in_exercise(page, "echo $((6 * 7))", "42")
     page.route("**/api/browser/report", lambda route: route.abort())
     type_in_exercise(page, "kubectl label node cp-1 done=yes", "labeled")
