@@ -101,6 +101,12 @@ def test_a_test_that_is_named_runs_whatever_its_tier(run_tests, monkeypatch):
     run_tests(CASES, "tests/test_some.py::test_a").assert_outcomes(passed=3)
 
 
+def test_a_failure_is_named_before_the_run_ends(run_tests):
+    text = "def test_a(): assert 1 == 2\ndef test_b(): pytest.exit('cut off')"
+    printed = run_tests(text).stdout.str()
+    assert "tests/test_some.py::test_a has failed: " in printed.partition("= FAILURES =")[0] and "1 == 2" in printed
+
+
 def test_a_wrong_path_is_named(run_tests):
     assert "there is no file or folder tests/rafft" in run_tests("", "tests/rafft").stderr.str()
 

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 MOST_NAMED = 30  # failures
+LONGEST_CAUSE = 1000  # characters
 COMMANDS = {"weekly": "make test-weekly", "integration": "make test-integration"}  # by mark
 BEGINNING = "The test processes (pytest calls them nodes) first collect the tests. Then each dot is a passed test."
 LEFT_OUT = pytest.StashKey[Counter[str]]()  # how many tests, by the command that runs them
@@ -19,6 +20,20 @@ def pytest_sessionstart(session: pytest.Session) -> None:
     config.stash[LEFT_OUT] = Counter()
     if getattr(config.option, "numprocesses", None):
         config.get_terminal_writer().line(BEGINNING)
+    if config.pluginmanager.has_plugin("terminalreporter") and not hasattr(config, "workerinput"):
+        config.pluginmanager.register(NamesFailures(config))
+
+
+class NamesFailures:
+    """Names each failure at once, so that a run that is cut off has told them too."""
+
+    def __init__(self, config: pytest.Config) -> None:
+        self._config = config
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        if report.failed:
+            cause = getattr(report.longrepr, "reprcrash", report.longrepr)
+            self._config.get_terminal_writer().line(f"\n{report.nodeid} has failed: {str(cause)[:LONGEST_CAUSE]}")
 
 
 def pytest_deselected(items: Sequence[pytest.Item]) -> None:
