@@ -29,7 +29,8 @@ from orrery.server.branches import first_process
 
 pytest_plugins = ["pytester"]
 CACHED = type(cache(len))
-GC_THRESHOLDS = (70_000, 20, 2)  # a test process holds several clusters, so a collection costs more than in a run
+# Nearly all garbage is whole clusters, so earlier collections would find nothing, and take a third of the time.
+GC_THRESHOLDS = (3_000_000, 1, 1)
 
 settings.register_profile(
     "orrery",

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import orjson
 import pytest
+from apart import apart
 from kernel_world import World
 
 from orrery.kernel import (
@@ -167,12 +168,14 @@ def test_a_process_that_keeps_failing_is_restarted_with_exponential_backoff() ->
 
 @pytest.mark.integration
 def test_a_process_that_never_started_causes_no_warnings() -> None:
-    gc.collect()  # what earlier tests left
-    with warnings.catch_warnings(record=True) as heard:
-        warnings.simplefilter("always")
-        Kernel(1).add_host("a", ip="10.0.0.1").add_process("idle", lambda process: process.event().wait())
-        gc.collect()
-    assert not heard
+    def forget_a_kernel() -> None:
+        with warnings.catch_warnings(record=True) as heard:
+            warnings.simplefilter("always")
+            Kernel(1).add_host("a", ip="10.0.0.1").add_process("idle", lambda process: process.event().wait())
+            gc.collect()
+        assert not heard
+
+    apart(forget_a_kernel)  # a fork does not collect what earlier tests left
 
 
 def test_a_process_crashed_by_a_fault_stays_down_when_its_host_reboots() -> None:
@@ -347,7 +350,7 @@ def test_replaying_the_recorded_inputs_gives_the_same_trace() -> None:
 
 SCRIPT = """
 import sys
-sys.path[:0] = [{backend!r}, {here!r}]
+sys.path[:0] = [{backend!r}, {here!r}, {here!r} + "/../support"]
 from kernel_world import World
 from test_kernel_world import _inject_faults
 world = World(seed=4)

@@ -158,6 +158,8 @@ def objects() -> Counter[str]:
 
 @pytest.fixture(scope="module")
 def tested(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LeakServer]:
+    gc.collect()
+    gc.freeze()  # counting the clusters that other tests keep would take most of the time
     tested = LeakServer(tmp_path_factory.mktemp("state"))
     yield tested
     tested.close()
