@@ -103,8 +103,8 @@ def test_a_test_that_is_named_runs_whatever_its_tier(run_tests, monkeypatch):
 
 def test_a_failure_is_named_before_the_run_ends(run_tests):
     text = "def test_a(): assert 1 == 2\ndef test_b(): pytest.exit('cut off')"
-    printed = run_tests(text).stdout.str()
-    assert "tests/test_some.py::test_a has failed: " in printed.partition("= FAILURES =")[0] and "1 == 2" in printed
+    printed_at_once = run_tests(text).stdout.str().partition("= FAILURES =")[0]
+    assert "tests/test_some.py::test_a has failed: " in printed_at_once and "1 == 2" in printed_at_once
 
 
 def test_a_wrong_path_is_named(run_tests):
